@@ -108,7 +108,8 @@ final class ServerCommand implements Callable<Integer> {
         return new String(String.valueOf(message).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    private static int serve(Settings settings, CommandRegistry commands, ServerConfiguration configuration, InnerProxy proxy) {
+    private static int serve(
+            Settings settings, CommandRegistry commands, ServerConfiguration configuration, InnerProxy proxy) {
         Path logFile;
         Path pidFile;
         try {
@@ -141,11 +142,12 @@ final class ServerCommand implements Callable<Integer> {
         try (SystemdNotice systemd = SystemdNotice.of(settings.server.supervised.choice(), notifySocket);
                 PidFile pid = new PidFile(pidFile);
                 WarmUp warmUp = new WarmUp(rehearses(settings));
-                TorcServer server = new TorcServer(settings, commands, new Around(configuration.file(), pid, warmUp, proxy))) {
+                TorcServer server =
+                        new TorcServer(settings, commands, new Around(configuration.file(), pid, warmUp, proxy))) {
             new StartReport(settings, LOG).write();
             proxy.prepare(server);
             int code = run(settings, server, systemd, warmUp);
- return Math.max(code, proxy.exitCode());
+            return Math.max(code, proxy.exitCode());
         } catch (IOException e) {
             return cannotStart(e);
         } catch (InterruptedException e) {
@@ -255,7 +257,7 @@ final class ServerCommand implements Callable<Integer> {
         private final InnerProxy proxy;
 
         Around(String configFile, PidFile pidFile, WarmUp warmUp, InnerProxy proxy) {
- this.proxy = proxy;
+            this.proxy = proxy;
             this.configFile = configFile;
             this.pidFile = pidFile;
             this.warmUp = warmUp;

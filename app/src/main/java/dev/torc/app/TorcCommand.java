@@ -90,7 +90,8 @@ final class TorcCommand extends CommandGroup {
 
     /** Returns a command line with a single command, which loads no other command's classes. */
     static CommandLine lineOf(Object command) {
-        return withErrorHandling(new CommandLine(CommandLine.Model.CommandSpec.create().name("torc")).addSubcommand(command));
+        return withErrorHandling(
+                new CommandLine(CommandLine.Model.CommandSpec.create().name("torc")).addSubcommand(command));
     }
 
     private static CommandLine withErrorHandling(CommandLine line) {

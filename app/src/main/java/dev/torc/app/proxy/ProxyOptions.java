@@ -416,8 +416,8 @@ final class ProxyOptions {
         List<Tenant.Settings> all = tenants();
         LinkSettings links = links(all.stream().anyMatch(tenant -> tenant.password() == null));
         if (hostsSessions) {
- checkSessions(all, links);
-}
+            checkSessions(all, links);
+        }
         ClientSettings clients = new ClientSettings(
                 new Tenants(all),
                 clientsMax,
@@ -429,7 +429,7 @@ final class ProxyOptions {
                 itemMax(),
                 redisVersion,
                 links,
- hostsSessions);
+                hostsSessions);
         return new ProxySettings(
                 bind,
                 port,
@@ -459,11 +459,19 @@ final class ProxyOptions {
     /** Options win over the login in the address. */
     private void checkSessions(List<Tenant.Settings> all, LinkSettings links) {
         boolean hasOtherTenants = all.stream().anyMatch(tenant -> !tenant.name().equals(Tenant.DEFAULT));
-        if (hasOtherTenants || nodeUser != null || hotKeys > 0 || zone != null || !pools.isEmpty() || !nextRegions.isEmpty() || !redisVersion.equals(RedisVersion.TEXT)) {
-            throw new IllegalArgumentException("--sessions cannot be combined with named tenants, --node-user, --hot-keys, --zone, --pool, --next-region or --redis-version");
+        if (hasOtherTenants
+                || nodeUser != null
+                || hotKeys > 0
+                || zone != null
+                || !pools.isEmpty()
+                || !nextRegions.isEmpty()
+                || !redisVersion.equals(RedisVersion.TEXT)) {
+            throw new IllegalArgumentException(
+                    "--sessions cannot be combined with named tenants, --node-user, --hot-keys, --zone, --pool, --next-region or --redis-version");
         }
         if (!allowsMultiSlot || !links.servesTenantsBySecret()) {
-            throw new IllegalArgumentException("--sessions requires --multi-slot, --password-file, --node-password-file and --cluster-password-file");
+            throw new IllegalArgumentException(
+                    "--sessions requires --multi-slot, --password-file, --node-password-file and --cluster-password-file");
         }
     }
 

@@ -26,7 +26,8 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
 
     /** Whether clients have their own sessions, and the proxy runs in the node's process to save them a socket hop. */
     boolean hostsSessions() {
-        return overridden(List.of(), options.proxyOptions).stream().anyMatch(Set.of("--sessions", "--sessions=true")::contains);
+        return overridden(List.of(), options.proxyOptions).stream()
+                .anyMatch(Set.of("--sessions", "--sessions=true")::contains);
     }
 
     List<String> manager(int id, PeerList peers) {

@@ -77,7 +77,8 @@ final class Service implements Supervisor.Child {
         command.addFirst(launcher);
         addAdminPort(part, command);
         if (part == Part.NODE && includes(Part.PROXY)) {
-            command.addAll(List.of("--with-proxy", "@" + configuration.directory().proxyOptions()));
+            command.addAll(
+                    List.of("--with-proxy", "@" + configuration.directory().proxyOptions()));
             addAdminPort(Part.PROXY, command);
         }
         ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));

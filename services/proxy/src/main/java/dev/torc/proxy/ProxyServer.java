@@ -90,7 +90,11 @@ public final class ProxyServer implements AutoCloseable {
     }
 
     /** @param node a started server whose event loops serve the clients, or null. Close it before the proxy */
-    public ProxyServer(String version, ProxySettings settings, Function<Consumer<Placement>, TopologySource> source, @Nullable TorcServer node)
+    public ProxyServer(
+            String version,
+            ProxySettings settings,
+            Function<Consumer<Placement>, TopologySource> source,
+            @Nullable TorcServer node)
             throws IOException {
         this.settings = settings;
         this.node = node;
@@ -106,7 +110,8 @@ public final class ProxyServer implements AutoCloseable {
         if (node != null) {
             state.localNode(node.hosting());
             for (EventLoop loop : transport.loops()) {
-                CompletableFuture.runAsync(() -> repeat(housekeeping(loop), loop), loop).join();
+                CompletableFuture.runAsync(() -> repeat(housekeeping(loop), loop), loop)
+                        .join();
             }
         }
         useCertificates();
@@ -119,8 +124,8 @@ public final class ProxyServer implements AutoCloseable {
             state.process(new KeylessProcess(version, new Serving(transport, THREADS, pages, budget), first));
         }
         if (node == null) {
- transport.start();
-}
+            transport.start();
+        }
         moveTo(topology.first()); // passes the topology to the event loops too
         admin = settings.adminPort() == 0
                 ? null

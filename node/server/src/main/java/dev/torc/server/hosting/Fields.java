@@ -11,7 +11,10 @@ final class Fields {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     Fields add(long number) {
-        return add(ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(number).array());
+        return add(ByteBuffer.allocate(Long.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(number)
+                .array());
     }
 
     Fields add(boolean flag) {

@@ -10,7 +10,9 @@ import java.nio.ByteOrder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One end of a connection that carries one hosted session at a time. {@code docs/format/sessions.md} has the frames. */
+/**
+ * One end of a connection that carries one hosted session at a time. {@code docs/format/sessions.md} has the frames.
+ */
 public abstract class FrameLink implements ConnectionHandler {
     public static final int VERSION = 1;
 

@@ -7,12 +7,34 @@ import java.nio.ByteBuffer;
  *
  * @param patienceMs how long its commands wait instead of getting a temporary error
  */
-public record Opening(String remoteAddress, String localAddress, boolean isTls, long createdMs, long patienceMs, Login login, SessionOptions options) {
+public record Opening(
+        String remoteAddress,
+        String localAddress,
+        boolean isTls,
+        long createdMs,
+        long patienceMs,
+        Login login,
+        SessionOptions options) {
     public byte[] encode() {
-        return new Fields().add(remoteAddress).add(localAddress).add(isTls).add(createdMs).add(patienceMs).add(login.encode()).add(options.encode()).bytes();
+        return new Fields()
+                .add(remoteAddress)
+                .add(localAddress)
+                .add(isTls)
+                .add(createdMs)
+                .add(patienceMs)
+                .add(login.encode())
+                .add(options.encode())
+                .bytes();
     }
 
     public static Opening decode(ByteBuffer from) {
-        return new Opening(Fields.text(from), Fields.text(from), Fields.flag(from), from.getLong(), from.getLong(), Login.decode(from), SessionOptions.decode(from));
+        return new Opening(
+                Fields.text(from),
+                Fields.text(from),
+                Fields.flag(from),
+                from.getLong(),
+                from.getLong(),
+                Login.decode(from),
+                SessionOptions.decode(from));
     }
 }

@@ -11,7 +11,13 @@ import java.nio.ByteBuffer;
  */
 public record Resumption(int doubtful, long waitedMs, boolean wasWatching, long writeEpoch, long writePosition) {
     public byte[] encode() {
-        return new Fields().add(doubtful).add(waitedMs).add(wasWatching).add(writeEpoch).add(writePosition).bytes();
+        return new Fields()
+                .add(doubtful)
+                .add(waitedMs)
+                .add(wasWatching)
+                .add(writeEpoch)
+                .add(writePosition)
+                .bytes();
     }
 
     public static Resumption decode(ByteBuffer from) {

@@ -8,14 +8,43 @@ import java.nio.ByteBuffer;
  *
  * @param id the client's id; 0 lets the node choose one
  */
-public record SessionOptions(long id, int database, int protocol, String name, String library, String libraryVersion, boolean noEvict, boolean noTouch, boolean followsRedirects, boolean confirmsDeletes) {
+public record SessionOptions(
+        long id,
+        int database,
+        int protocol,
+        String name,
+        String library,
+        String libraryVersion,
+        boolean noEvict,
+        boolean noTouch,
+        boolean followsRedirects,
+        boolean confirmsDeletes) {
     public static SessionOptions of(Client client) {
-        return new SessionOptions(client.id(), client.db(), client.protocol(), client.name(), client.libraryName(), client.libraryVersion(), client.noEvict(), client.noTouch(), client.followsRedirects(), client.confirmsDeletes());
+        return new SessionOptions(
+                client.id(),
+                client.db(),
+                client.protocol(),
+                client.name(),
+                client.libraryName(),
+                client.libraryVersion(),
+                client.noEvict(),
+                client.noTouch(),
+                client.followsRedirects(),
+                client.confirmsDeletes());
     }
 
     /** Compares with {@link #of} without allocating. */
     public boolean describe(Client client) {
-        return id == client.id() && database == client.db() && protocol == client.protocol() && name.equals(client.name()) && library.equals(client.libraryName()) && libraryVersion.equals(client.libraryVersion()) && noEvict == client.noEvict() && noTouch == client.noTouch() && followsRedirects == client.followsRedirects() && confirmsDeletes == client.confirmsDeletes();
+        return id == client.id()
+                && database == client.db()
+                && protocol == client.protocol()
+                && name.equals(client.name())
+                && library.equals(client.libraryName())
+                && libraryVersion.equals(client.libraryVersion())
+                && noEvict == client.noEvict()
+                && noTouch == client.noTouch()
+                && followsRedirects == client.followsRedirects()
+                && confirmsDeletes == client.confirmsDeletes();
     }
 
     public void applyTo(Client client) {
@@ -33,10 +62,31 @@ public record SessionOptions(long id, int database, int protocol, String name, S
     }
 
     public byte[] encode() {
-        return new Fields().add(id).add(database).add(protocol).add(name).add(library).add(libraryVersion).add(noEvict).add(noTouch).add(followsRedirects).add(confirmsDeletes).bytes();
+        return new Fields()
+                .add(id)
+                .add(database)
+                .add(protocol)
+                .add(name)
+                .add(library)
+                .add(libraryVersion)
+                .add(noEvict)
+                .add(noTouch)
+                .add(followsRedirects)
+                .add(confirmsDeletes)
+                .bytes();
     }
 
     public static SessionOptions decode(ByteBuffer from) {
-        return new SessionOptions(from.getLong(), Fields.integer(from), Fields.integer(from), Fields.text(from), Fields.text(from), Fields.text(from), Fields.flag(from), Fields.flag(from), Fields.flag(from), Fields.flag(from));
+        return new SessionOptions(
+                from.getLong(),
+                Fields.integer(from),
+                Fields.integer(from),
+                Fields.text(from),
+                Fields.text(from),
+                Fields.text(from),
+                Fields.flag(from),
+                Fields.flag(from),
+                Fields.flag(from),
+                Fields.flag(from));
     }
 }

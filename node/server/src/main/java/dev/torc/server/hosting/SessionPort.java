@@ -1,6 +1,8 @@
 package dev.torc.server.hosting;
 
-/** The proxy's end of a hosted session, as the node uses it. A method may close the {@link SessionHost}, but not use it. */
+/**
+ * The proxy's end of a hosted session, as the node uses it. A method may close the {@link SessionHost}, but not use it.
+ */
 public interface SessionPort {
     /** Most output that a port buffers. More stays in the session, where the node's output limits apply. */
     int BUFFER_BYTES = 256 << 10;

@@ -60,8 +60,7 @@ final class BusyLoops implements LongWait {
     }
 
     /** Returns the responder if the caller stands in for a loop that is held up, and null on a loop's own thread. */
-    @Nullable
-    BusyResponder responderOfThisThread() {
+    @Nullable BusyResponder responderOfThisThread() {
         return Thread.currentThread().equals(attendant) ? sharedResponder : null;
     }
 

@@ -59,7 +59,8 @@ final class HostedSession implements SessionHost, Connection {
         this.context = context;
         this.carrier = carrier;
         this.port = port;
-        this.socket = new SocketInfo(carrier.fd(), opening.remoteAddress(), opening.localAddress(), false, false, false, opening.isTls());
+        this.socket = new SocketInfo(
+                carrier.fd(), opening.remoteAddress(), opening.localAddress(), false, false, false, opening.isTls());
         this.all = HostedSessions.of(context.server);
         this.reportedOptions = opening.options();
         this.session = new Session(context, this, claimId(reportedOptions.id()), opening.createdMs());
@@ -161,7 +162,10 @@ final class HostedSession implements SessionHost, Connection {
             }
             return;
         }
-        for (int bytes; !isKilled && port.wantsOutput() && (bytes = Math.min(session.outputLength(), FrameLink.CHUNK_BYTES)) > 0; ) {
+        for (int bytes;
+                !isKilled
+                        && port.wantsOutput()
+                        && (bytes = Math.min(session.outputLength(), FrameLink.CHUNK_BYTES)) > 0; ) {
             port.output(session.outputAddress(), bytes);
             session.sent(bytes);
             owesProgress = true;
@@ -232,14 +236,16 @@ final class HostedSession implements SessionHost, Connection {
     private void awaitDeparture(long deadlineNs) {
         boolean isTime = context.server.nanoTime() - deadlineNs >= 0
                 || !all.areAtHome() && (client.subscribed() || all.subscribers().get() == 0);
-        loop().schedule(() -> {
-            if (isTime) { // by now, the last messages of other loops have arrived
-                mayDepart = true;
-                wake();
-            } else if (!isOver) {
-                awaitDeparture(deadlineNs);
-            }
-        }, DEPARTURE_CHECK_NS);
+        loop().schedule(
+                        () -> {
+                            if (isTime) { // by now, the last messages of other loops have arrived
+                                mayDepart = true;
+                                wake();
+                            } else if (!isOver) {
+                                awaitDeparture(deadlineNs);
+                            }
+                        },
+                        DEPARTURE_CHECK_NS);
     }
 
     private void depart() {

@@ -136,7 +136,8 @@ final class LoopContext {
 
     HostLink.Buffers linkBuffers() {
         if (linkBuffers == null) {
-            linkBuffers = new HostLink.Buffers(new NetworkMemory(factory.pages, budget), NativeBuffer.permanent(FrameLink.CHUNK_BYTES));
+            linkBuffers = new HostLink.Buffers(
+                    new NetworkMemory(factory.pages, budget), NativeBuffer.permanent(FrameLink.CHUNK_BYTES));
         }
         return linkBuffers;
     }

@@ -90,7 +90,11 @@ public final class ClientLoop {
             return null;
         }
         long id = proxy.nextClientId();
-        Client client = speaksMemcached ? new MemcachedClient(this, connection, id) : settings().hostsSessions() ? new SessionClient(this, connection, id) : new Client(this, connection, id);
+        Client client = speaksMemcached
+                ? new MemcachedClient(this, connection, id)
+                : settings().hostsSessions()
+                        ? new SessionClient(this, connection, id)
+                        : new Client(this, connection, id);
         if (!client.state().begin(proxy.settings().tenants())) {
             refuse(connection, speaksMemcached);
             proxy.clientLeaves();

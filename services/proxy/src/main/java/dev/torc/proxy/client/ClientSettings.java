@@ -31,8 +31,29 @@ public record ClientSettings(
         LinkSettings nodes,
         boolean hostsSessions) {
     /** Creates settings for a proxy whose clients always share connections. */
-    public ClientSettings(Tenants tenants, int clientsMax, int requestsMax, long patienceMs, long slowMs, int hotKeys, boolean splitsMulti, long itemMax, String redisVersion, LinkSettings nodes) {
-        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, hotKeys, splitsMulti, itemMax, redisVersion, nodes, false);
+    public ClientSettings(
+            Tenants tenants,
+            int clientsMax,
+            int requestsMax,
+            long patienceMs,
+            long slowMs,
+            int hotKeys,
+            boolean splitsMulti,
+            long itemMax,
+            String redisVersion,
+            LinkSettings nodes) {
+        this(
+                tenants,
+                clientsMax,
+                requestsMax,
+                patienceMs,
+                slowMs,
+                hotKeys,
+                splitsMulti,
+                itemMax,
+                redisVersion,
+                nodes,
+                false);
     }
 
     /** Creates settings for a proxy that keeps no values of hot keys, and splits no transaction. */
@@ -54,6 +75,6 @@ public record ClientSettings(
                 itemMax,
                 redisVersion,
                 nodes,
- hostsSessions);
+                hostsSessions);
     }
 }

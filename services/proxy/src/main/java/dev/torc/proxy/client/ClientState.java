@@ -79,7 +79,17 @@ final class ClientState {
     }
 
     SessionOptions options(long id) {
-        return new SessionOptions(id, database, resp3 ? 3 : 2, name, library, libraryVersion, noEvict, noTouch, followsRedirects, confirmsDeletes);
+        return new SessionOptions(
+                id,
+                database,
+                resp3 ? 3 : 2,
+                name,
+                library,
+                libraryVersion,
+                noEvict,
+                noTouch,
+                followsRedirects,
+                confirmsDeletes);
     }
 
     void options(SessionOptions to) {

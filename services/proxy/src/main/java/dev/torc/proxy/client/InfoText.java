@@ -40,7 +40,8 @@ record InfoText(ClientLoop loop) {
             return false;
         }
         Consumer<byte[]> later = client.queue().answerLater();
-        loop.primariesInfo().ask(() -> later.accept(answer.verbatim(text(wanted)).bytes()));
+        loop.primariesInfo()
+                .ask(() -> later.accept(answer.verbatim(text(wanted)).bytes()));
         return true;
     }
 

@@ -85,8 +85,8 @@ final class Logins {
     }
 
     static byte[] hello(Client client, CommandWords words) {
- return ProxyCall.run(client, words, Hello::run);
- }
+        return ProxyCall.run(client, words, Hello::run);
+    }
 
     static byte[] auth(Client client, CommandWords words) {
         if (words.count() > 3) {
@@ -126,11 +126,13 @@ final class Logins {
         }
         client.state().isAdministrator = isAdministrator(loop, tenant, password);
         if (loop.proxy().isStandingIn()) {
-            loop.proxy().users().ask(() -> loop.eventLoop().execute(() -> {
-                if (!admits(loop, tenant, password)) {
-                    client.breakOff("it has logged in with a revoked password while a script ran");
-                }
-            }));
+            loop.proxy()
+                    .users()
+                    .ask(() -> loop.eventLoop().execute(() -> {
+                        if (!admits(loop, tenant, password)) {
+                            client.breakOff("it has logged in with a revoked password while a script ran");
+                        }
+                    }));
         }
         if (changes) {
             client.tracking().restart();

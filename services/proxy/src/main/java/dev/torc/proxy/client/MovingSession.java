@@ -46,7 +46,9 @@ final class MovingSession implements SessionUser {
         final NodeAddress node;
         final SessionHost host;
         final LongConsumer answers;
+
         @Nullable SessionReplay replay;
+
         long answered;
         int modes;
         boolean isRecalled;
@@ -120,7 +122,8 @@ final class MovingSession implements SessionUser {
     // ---- turns
 
     boolean hasWork() {
-        return isDue || stay instanceof Stay at && (at.host.hasWork() || unsentBytes(at) > 0 && at.host.acceptsRequests());
+        return isDue
+                || stay instanceof Stay at && (at.host.hasWork() || unsentBytes(at) > 0 && at.host.acceptsRequests());
     }
 
     private int unsentBytes(Stay at) {
@@ -179,7 +182,8 @@ final class MovingSession implements SessionUser {
             shareConnections();
         } else if (routes.open(node, client.connection(), client.opening(id), this) instanceof SessionHost host) {
             stay = new Stay(node, host, routes.links.answersOf(node));
-            stay.replay = replay.length == 0 ? null : new SessionReplay(loop.memory().pool(), replay);
+            stay.replay =
+                    replay.length == 0 ? null : new SessionReplay(loop.memory().pool(), replay);
             state = State.REPLAYING;
         } else if (isOutOfPatience()) {
             giveUp(node + " cannot be reached");
@@ -191,7 +195,8 @@ final class MovingSession implements SessionUser {
     private boolean isOutOfPatience() {
         long patienceNs = loop.settings().patienceMs() * MS;
         return loop.nowNs() - detachedNs >= patienceNs
-                && (is(Modes.IRRECOVERABLE) || !pending.isEmpty() && loop.nowNs() - pending.firstArrivalNs() >= patienceNs);
+                && (is(Modes.IRRECOVERABLE)
+                        || !pending.isEmpty() && loop.nowNs() - pending.firstArrivalNs() >= patienceNs);
     }
 
     private void supervise(Stay at) {
@@ -213,7 +218,9 @@ final class MovingSession implements SessionUser {
 
     private void resume(Stay at) {
         // An error in a transaction only aborts it.
-        if (at.replay != null && at.replay.error() instanceof String error && (is(Modes.IRRECOVERABLE) || (at.modes & Modes.IN_MULTI) == 0)) {
+        if (at.replay != null
+                && at.replay.error() instanceof String error
+                && (is(Modes.IRRECOVERABLE) || (at.modes & Modes.IN_MULTI) == 0)) {
             giveUp("its session cannot be restored: " + error);
             return;
         }
@@ -377,7 +384,10 @@ final class MovingSession implements SessionUser {
         loop.stats().uncertain += pending.doubtful();
         loop.stats().notExecuted += pending.count() - pending.doubtful();
         for (; !pending.isEmpty() && !is(Modes.MUTED); pending.removeFirst()) {
-            client.refuse((pending.doubtful() > 0 ? "UNCERTAIN the command may or may not have been executed: " : "ERR not executed: ") + why);
+            client.refuse((pending.doubtful() > 0
+                            ? "UNCERTAIN the command may or may not have been executed: "
+                            : "ERR not executed: ")
+                    + why);
         }
         close();
         client.closeAfterReplies(why);
@@ -388,7 +398,9 @@ final class MovingSession implements SessionUser {
         close();
         client.closeAfterReplies();
         if (!wantsOutput()) {
-            loop.later(loop.settings().patienceMs() * MS, () -> client.breakOff("its node has closed it, and it does not read"));
+            loop.later(
+                    loop.settings().patienceMs() * MS,
+                    () -> client.breakOff("its node has closed it, and it does not read"));
         }
     }
 

@@ -65,8 +65,7 @@ public final class ProxyState {
         localNode = node;
     }
 
-    @Nullable
-    LocalHosting localNode() {
+    @Nullable LocalHosting localNode() {
         return localNode;
     }
 

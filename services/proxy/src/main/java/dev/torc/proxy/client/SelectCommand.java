@@ -136,8 +136,8 @@ final class SelectCommand {
         private void answer(byte[] reply) {
             if (!client.isEnding()) {
                 if (!isMuted) {
- client.queue().answer(reply);
-}
+                    client.queue().answer(reply);
+                }
                 client.nodeIsReady();
             }
         }

@@ -35,7 +35,14 @@ final class SessionClient extends Client implements SessionCarrier {
 
     Opening opening(long id) {
         Connection from = connection();
-        return new Opening(from.remoteAddress(), from.localAddress(), from.isTls(), activity().createdMs, loop().settings().patienceMs(), state().login(), state().options(id));
+        return new Opening(
+                from.remoteAddress(),
+                from.localAddress(),
+                from.isTls(),
+                activity().createdMs,
+                loop().settings().patienceMs(),
+                state().login(),
+                state().options(id));
     }
 
     // ---- routing
@@ -65,7 +72,8 @@ final class SessionClient extends Client implements SessionCarrier {
             return !mustWaitForSession() && logIn(words, name);
         }
         if (!state().isAuthenticated() || isForProxy(words, name)) {
-            return !mustWaitForSession() && (isInMulti() ? forward(words) : super.route(command, input) && countAsRequest());
+            return !mustWaitForSession()
+                    && (isInMulti() ? forward(words) : super.route(command, input) && countAsRequest());
         }
         if (spec != null && loop().proxy().pause().holds(spec)) {
             waitForPause();
@@ -116,12 +124,15 @@ final class SessionClient extends Client implements SessionCarrier {
             return answer(reply) && countAsRequest();
         }
         // Only the node knows the id in the reply.
-        return forward(routes.encoder.command(4).words(words, 0, 2).word("SETNAME").word(state().name));
+        return forward(
+                routes.encoder.command(4).words(words, 0, 2).word("SETNAME").word(state().name));
     }
 
     /** Lets a command that the proxy has answered use up the session's CLIENT REPLY SKIP. */
     private boolean countAsRequest() {
-        return session == null || !session.is(Modes.MUTED) || forward(routes.encoder.command(1).word("PING"));
+        return session == null
+                || !session.is(Modes.MUTED)
+                || forward(routes.encoder.command(1).word("PING"));
     }
 
     private boolean reset(CommandWords words) {
@@ -286,7 +297,9 @@ final class SessionClient extends Client implements SessionCarrier {
 
     @Override
     public boolean owesReply(boolean ended) {
-        return session == null || session.pending().isEmpty() ? super.owesReply(ended) : !(ended && session.is(Modes.BLOCKED));
+        return session == null || session.pending().isEmpty()
+                ? super.owesReply(ended)
+                : !(ended && session.is(Modes.BLOCKED));
     }
 
     @Override

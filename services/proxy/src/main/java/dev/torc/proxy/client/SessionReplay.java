@@ -38,8 +38,7 @@ final class SessionReplay {
         return complete;
     }
 
-    @Nullable
-    String error() {
+    @Nullable String error() {
         return error;
     }
 }

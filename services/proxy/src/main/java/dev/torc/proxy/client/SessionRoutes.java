@@ -29,7 +29,8 @@ final class SessionRoutes {
 
     SessionRoutes(ClientLoop loop) {
         this.loop = loop;
-        this.links = new SessionLinks(loop.eventLoop(), loop.links(), () -> loop.settings().nodes());
+        this.links = new SessionLinks(
+                loop.eventLoop(), loop.links(), () -> loop.settings().nodes());
         this.words = new CommandWords(loop.requests());
         this.encoder = new Encoder(loop.memory().pool());
         this.primary = onlyPrimary();
@@ -54,8 +55,7 @@ final class SessionRoutes {
     }
 
     /** Opens a session, or returns null if the user has to wait for a link. */
-    @Nullable
-    SessionHost open(NodeAddress node, Connection client, Opening opening, SessionUser user) {
+    @Nullable SessionHost open(NodeAddress node, Connection client, Opening opening, SessionUser user) {
         if (loop.proxy().localNode() instanceof LocalHosting local && local.isAt(node.host(), node.port())) {
             links.forget(user);
             return local.open(client, opening, user);
@@ -68,8 +68,7 @@ final class SessionRoutes {
     }
 
     /** Returns the node for a new session, or null if clients must share connections. */
-    @Nullable
-    NodeAddress home() {
+    @Nullable NodeAddress home() {
         return primary == null || links.isRefusedBy(primary) || loop.proxy().isIsolated() ? null : primary;
     }
 
@@ -77,9 +76,10 @@ final class SessionRoutes {
      * Returns the last home while subscribers may still be leaving it. A new client goes there first, only to depart
      * behind them like all others.
      */
-    @Nullable
-    NodeAddress former() {
-        return former != null && loop.nowNs() - movedNs < SessionHost.BARRIER_NS && !links.isRefusedBy(former) ? former : null;
+    @Nullable NodeAddress former() {
+        return former != null && loop.nowNs() - movedNs < SessionHost.BARRIER_NS && !links.isRefusedBy(former)
+                ? former
+                : null;
     }
 
     /** Notes that a node has no more subscribers to wait for, or is lost. */

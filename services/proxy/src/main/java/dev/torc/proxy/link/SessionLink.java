@@ -127,8 +127,8 @@ final class SessionLink extends FrameLink implements SessionHost {
                 links.refused(node, rest.substring(0, end));
                 breakOff();
             } else if (--greetingReplies == 0) {
- handle(READY, 0, 0);
-}
+                handle(READY, 0, 0);
+            }
             done += end + 2;
         }
         return done + super.parse(address + done, length - done);
@@ -150,7 +150,11 @@ final class SessionLink extends FrameLink implements SessionHost {
             case DATA -> to.output(payload, length);
             case PROGRESS -> {
                 Objects.checkFromToIndex(0, PROGRESS_BYTES, length);
-                to.progress(Memory.getLong(payload), Memory.getInt(payload + 8), Memory.getLong(payload + 16), Memory.getLong(payload + 24));
+                to.progress(
+                        Memory.getLong(payload),
+                        Memory.getInt(payload + 8),
+                        Memory.getLong(payload + 16),
+                        Memory.getLong(payload + 24));
             }
             case CHANGED -> to.changed(SessionOptions.decode(fields(payload, length)));
             case RESOLVED -> to.resolved(Memory.toArray(payload, length));

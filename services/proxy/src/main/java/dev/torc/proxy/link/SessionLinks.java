@@ -73,7 +73,8 @@ public final class SessionLinks {
             forget(user);
             link.open(opening, user);
         }
-        if (pool.expected.size() < Math.min(OPENING_MAX, pool.waiting.size()) && loop.turnStartNs() - pool.redialNs >= 0) {
+        if (pool.expected.size() < Math.min(OPENING_MAX, pool.waiting.size())
+                && loop.turnStartNs() - pool.redialNs >= 0) {
             dial(node, pool);
         }
         return link;
@@ -81,7 +82,8 @@ public final class SessionLinks {
 
     private void dial(NodeAddress node, Pool pool) {
         node.refresh();
-        if (!(node.resolved() instanceof InetSocketAddress address && settings.get().secret() instanceof String secret)) {
+        if (!(node.resolved() instanceof InetSocketAddress address
+                && settings.get().secret() instanceof String secret)) {
             return;
         }
         try {
@@ -123,7 +125,10 @@ public final class SessionLinks {
             while (!pool.free.isEmpty() && nowNs - pool.free.getFirst().sinceNs > IDLE_NS) {
                 pool.free.removeFirst().breakOff();
             }
-            pool.expected.stream().filter(link -> nowNs - link.sinceNs > answerNs).toList().forEach(SessionLink::breakOff);
+            pool.expected.stream()
+                    .filter(link -> nowNs - link.sinceNs > answerNs)
+                    .toList()
+                    .forEach(SessionLink::breakOff);
         }
     }
 

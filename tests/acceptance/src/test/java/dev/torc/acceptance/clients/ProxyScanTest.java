@@ -2,11 +2,11 @@ package dev.torc.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.proxy.ProxyServer;
-import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.ClusterPlacement.Range;
 import dev.torc.proxy.topology.NodeAddress;

@@ -22,9 +22,22 @@ class SessionScriptsTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     /** The files about connections. The others only run commands on keys, as the random sequences do. */
-    private static final List<String> FILES = Effort.of(List.of("connection", "client", "protocol", "scan", "transactions", "pubsub", "newer-events", "tracking", "blocking"), ScriptsTest.FILES);
+    private static final List<String> FILES = Effort.of(
+            List.of(
+                    "connection",
+                    "client",
+                    "protocol",
+                    "scan",
+                    "transactions",
+                    "pubsub",
+                    "newer-events",
+                    "tracking",
+                    "blocking"),
+            ScriptsTest.FILES);
 
-    /** Finds the steps that {@code docs/differences.md} lists for sessions, or that assume a server without replicas. */
+    /**
+     * Finds the steps that {@code docs/differences.md} lists for sessions, or that assume a server without replicas.
+     */
     private static final Pattern DIFFERENT = Pattern.compile(
             "(?i)'wait'|> (INFO commandstats|REPLICAOF|SLAVEOF|FAILOVER|WAIT|ROLE|ACL|SLOWLOG LEN|CONFIG REWRITE|CONFIG GET \\*|AUTH default secret"
                     + "|CONFIG SET (requirepass|proto-max-bulk-len|min-replicas|maxmemory (1|1000k)\\b))");
@@ -60,10 +73,13 @@ class SessionScriptsTest {
     void clientsGetTheSameRepliesAsInRedis(@TempDir Path home) throws IOException {
         try (ProcessServer redis = Oracle.REDIS.start();
                 SessionCluster cluster = new SessionCluster(home, "maxmemory 0")) {
-try (RespConnection control = redis.connect(60_000)) {
- control.expect("CONFIG", "SET", "requirepass", SessionCluster.ADMIN_PASSWORD);
-}
-            try (Duel duel = new Duel(new WithLogin("Redis", redis.port()), new WithLogin("the proxies", cluster.port(0), cluster.port(1)), Differences.documented())) {
+            try (RespConnection control = redis.connect(60_000)) {
+                control.expect("CONFIG", "SET", "requirepass", SessionCluster.ADMIN_PASSWORD);
+            }
+            try (Duel duel = new Duel(
+                    new WithLogin("Redis", redis.port()),
+                    new WithLogin("the proxies", cluster.port(0), cluster.port(1)),
+                    Differences.documented())) {
                 List<String> failures = new ArrayList<>(new RandomSequences(duel).failures(SEED, Effort.of(30, 500)));
                 for (int i = 0; i < FILES.size(); i++) {
                     if (i % 3 == 0) {
@@ -77,13 +93,19 @@ try (RespConnection control = redis.connect(60_000)) {
     }
 
     private static void run(Script script, Duel duel, List<String> failures) {
-        if (script.oracle() == Oracle.REDIS && script.steps().stream().map(Step::toString).noneMatch(DIFFERENT.asPredicate())) {
+        if (script.oracle() == Oracle.REDIS
+                && script.steps().stream().map(Step::toString).noneMatch(DIFFERENT.asPredicate())) {
             // MONITOR shows no logins, so all clients connect before it.
             Stream<Step> logins = script.steps().toString().contains("MONITOR")
-                    ? script.steps().stream().map(Step::client).distinct().map(name -> new Step.Call(name, Step.Match.EXACT, List.of("PING")))
+                    ? script.steps().stream()
+                            .map(Step::client)
+                            .distinct()
+                            .map(name -> new Step.Call(name, Step.Match.EXACT, List.of("PING")))
                     : Stream.empty();
-            List<Step> steps = Stream.concat(logins, script.steps().stream().flatMap(SessionScriptsTest::withLogin)).toList();
-            duel.run(steps, script.sessions().getLast()).forEach(mismatch -> failures.add(script.source() + ": " + mismatch));
+            List<Step> steps = Stream.concat(logins, script.steps().stream().flatMap(SessionScriptsTest::withLogin))
+                    .toList();
+            duel.run(steps, script.sessions().getLast())
+                    .forEach(mismatch -> failures.add(script.source() + ": " + mismatch));
         }
     }
 

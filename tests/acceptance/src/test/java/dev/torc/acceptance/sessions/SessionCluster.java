@@ -62,7 +62,17 @@ public final class SessionCluster implements AutoCloseable {
         this.settings = String.join("\n", settings);
         String address = HOST + ":" + FreePort.find();
         managers = new CoordinationSettings(address, "torc", MANAGER_PASSWORD, null, TIMEOUT_MS);
-        manager = ManagerProcess.start(new ManagerSettings(1, Managers.parse(address + ":" + FreePort.find() + ":" + FreePort.find()), home.resolve("manager"), null, "torc", MANAGER_PASSWORD, null, null, new Plan(1, 1, Plan.NobodyLeft.REVIEW, true), Timing.of(TIMEOUT_MS)));
+        manager = ManagerProcess.start(new ManagerSettings(
+                1,
+                Managers.parse(address + ":" + FreePort.find() + ":" + FreePort.find()),
+                home.resolve("manager"),
+                null,
+                "torc",
+                MANAGER_PASSWORD,
+                null,
+                null,
+                new Plan(1, 1, Plan.NobodyLeft.REVIEW, true),
+                Timing.of(TIMEOUT_MS)));
         observer = new ClusterObserver(managers, null);
         startNode();
         startNode();
@@ -75,15 +85,31 @@ public final class SessionCluster implements AutoCloseable {
     private void startNode() throws IOException {
         int port = FreePort.find();
         Forwarder network = new Forwarder(port);
-        RunningServer node = new RunningServer(home.resolve("node-" + port), new ReplicatedServer(), "port " + port, "cluster-announce-port " + network.port(), "cluster-managers " + managers.servers(), "cluster-password " + MANAGER_PASSWORD, "requirepass " + ADMIN_PASSWORD, "cluster-multi-slot-commands yes", "cluster-databases 16", settings);
+        RunningServer node = new RunningServer(
+                home.resolve("node-" + port),
+                new ReplicatedServer(),
+                "port " + port,
+                "cluster-announce-port " + network.port(),
+                "cluster-managers " + managers.servers(),
+                "cluster-password " + MANAGER_PASSWORD,
+                "requirepass " + ADMIN_PASSWORD,
+                "cluster-multi-slot-commands yes",
+                "cluster-databases 16",
+                settings);
         machines.add(new Machine(node, network, FreePort.find(), FreePort.find()));
     }
 
     private void startProxy(Machine machine) throws IOException {
-        LinkSettings links = new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, TIMEOUT_MS, ClusterSecret.of(MANAGER_PASSWORD, "torc"), false);
+        LinkSettings links = new LinkSettings(
+                null, ADMIN_PASSWORD, false, TIMEOUT_MS, TIMEOUT_MS, ClusterSecret.of(MANAGER_PASSWORD, "torc"), false);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
-        ClientSettings clients = new ClientSettings(tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true);
-        proxies.add(new ProxyServer("test", new ProxySettings(HOST, machine.port, 0, 0, machine.adminPort, 1, 64 << 20, null, null, clients), listener -> new WatchedManagers(managers, false, null, true, listener), machine.node.server()));
+        ClientSettings clients =
+                new ClientSettings(tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true);
+        proxies.add(new ProxyServer(
+                "test",
+                new ProxySettings(HOST, machine.port, 0, 0, machine.adminPort, 1, 64 << 20, null, null, clients),
+                listener -> new WatchedManagers(managers, false, null, true, listener),
+                machine.node.server()));
     }
 
     public int port(int machine) {
@@ -99,11 +125,16 @@ public final class SessionCluster implements AutoCloseable {
     }
 
     private Machine machine(boolean isPrimary) {
-        return machines.stream().filter(machine -> leads(machine) == isPrimary).findFirst().orElseThrow();
+        return machines.stream()
+                .filter(machine -> leads(machine) == isPrimary)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static boolean leads(Machine machine) {
-        return Objects.requireNonNull(machine.node.server().state().cluster()).view().isPrimary();
+        return Objects.requireNonNull(machine.node.server().state().cluster())
+                .view()
+                .isPrimary();
     }
 
     /** Returns when the nodes have changed roles. */
@@ -112,13 +143,19 @@ public final class SessionCluster implements AutoCloseable {
         Machine former = primary();
         Machine next = replica();
         Shard shard = report.topology().shards().getFirst();
-        observer.request(shard.id(), new Request(Request.Kind.FAILOVER, shard.replicas().getFirst()));
+        observer.request(
+                shard.id(), new Request(Request.Kind.FAILOVER, shard.replicas().getFirst()));
         await().until(() -> leads(next) && !leads(former));
-        assertThat(observer.awaitRequest(shard.id(), Patience.FOR_PROCESSES.toNanos())).isTrue();
+        assertThat(observer.awaitRequest(shard.id(), Patience.FOR_PROCESSES.toNanos()))
+                .isTrue();
     }
 
     private ClusterReport awaitReplica() {
-        return await().ignoreExceptions().until(observer::look, report -> report.members(report.topology().shards().getFirst()).stream().anyMatch(node -> report.state(node) == ClusterReport.NodeState.REPLICA));
+        return await().ignoreExceptions()
+                .until(
+                        observer::look,
+                        report -> report.members(report.topology().shards().getFirst()).stream()
+                                .anyMatch(node -> report.state(node) == ClusterReport.NodeState.REPLICA));
     }
 
     /** Returns when a second shard has its slots. */
@@ -126,11 +163,16 @@ public final class SessionCluster implements AutoCloseable {
         startNode();
         await().until(() -> !observer.look().spares().isEmpty());
         observer.resize(new Size(2, 0, Size.ALL_NODES, 0, Size.State.WANTED));
-        await().until(() -> observer.look().topology(), topology -> topology.shards().size() == 2 && topology.isBalanced());
+        await().until(
+                        () -> observer.look().topology(),
+                        topology -> topology.shards().size() == 2 && topology.isBalanced());
     }
 
     static ConditionFactory await() {
-        return Awaitility.await().atMost(Patience.FOR_PROCESSES).pollInterval(Duration.ofMillis(20)).dontCatchUncaughtExceptions();
+        return Awaitility.await()
+                .atMost(Patience.FOR_PROCESSES)
+                .pollInterval(Duration.ofMillis(20))
+                .dontCatchUncaughtExceptions();
     }
 
     @Override

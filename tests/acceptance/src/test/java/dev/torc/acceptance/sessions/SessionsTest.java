@@ -81,7 +81,10 @@ class SessionsTest {
     }
 
     private static String read(RespConnection connection, int replies) {
-        return Stream.generate(() -> connection.read().wire().replace("\r\n", " ")).limit(replies).collect(Collectors.joining()).strip();
+        return Stream.generate(() -> connection.read().wire().replace("\r\n", " "))
+                .limit(replies)
+                .collect(Collectors.joining())
+                .strip();
     }
 
     private static void awaitBlocked(RespConnection observer, int clients) {
@@ -92,8 +95,11 @@ class SessionsTest {
     void clientsOfAllMachinesSeeOneStandaloneServer() throws IOException {
         RespConnection near = connect(port(true));
         RespConnection far = connect(port(false));
-        assertThat(say(far, "CLIENT SETNAME far; MULTI; SELECT 9; SET k v; EXEC")).endsWith("*2 +OK +OK");
-        assertThat(say(near, "CLIENT LIST")).contains("addr=" + far.localAddress(), "name=far").doesNotContain("torc-cluster");
+        assertThat(say(far, "CLIENT SETNAME far; MULTI; SELECT 9; SET k v; EXEC"))
+                .endsWith("*2 +OK +OK");
+        assertThat(say(near, "CLIENT LIST"))
+                .contains("addr=" + far.localAddress(), "name=far")
+                .doesNotContain("torc-cluster");
         assertThat(say(near, "INFO")).contains("redis_mode:standalone", "cluster_enabled:0", "db9:keys=1");
         assertThat(say(near, "INFO proxy")).contains("# Proxy");
         assertThat(say(near, "CLUSTER SLOTS")).contains("cluster support disabled");
@@ -105,17 +111,32 @@ class SessionsTest {
     @ValueSource(booleans = {true, false})
     void onlyTheAdminPasswordAdministers(boolean isLocal) throws IOException {
         RespConnection client = connect(port(isLocal));
-        for (String command : List.of("CONFIG SET maxmemory 1", "CONFIG SET notify-keyspace-events E maxmemory 1", "TORC CONFIG GET", "ACL LIST", "BGSAVE", "SYNC", "TORC HOST 1", "TORC AS default")) {
+        for (String command : List.of(
+                "CONFIG SET maxmemory 1",
+                "CONFIG SET notify-keyspace-events E maxmemory 1",
+                "TORC CONFIG GET",
+                "ACL LIST",
+                "BGSAVE",
+                "SYNC",
+                "TORC HOST 1",
+                "TORC AS default")) {
             assertThat(say(client, command)).as(command).startsWith("-NOPERM");
         }
-        assertThat(say(client, "CONFIG GET *")).contains("maxmemory-policy").doesNotContain("admin-password", "manager-password");
+        assertThat(say(client, "CONFIG GET *"))
+                .contains("maxmemory-policy")
+                .doesNotContain("admin-password", "manager-password");
         assertThat(say(client, "CONFIG SET notify-keyspace-events Egx")).isEqualTo("+OK");
         assertThat(say(client, "RESET; GET k; AUTH wrong; GET k")).matches("\\+RESET -NOAUTH.* -WRONGPASS.* -NOAUTH.*");
 
         int length = isLocal ? 77 : 78;
-        assertThat(say(client, "AUTH admin-password; CONFIG SET slowlog-max-len " + length)).isEqualTo("+OK +OK");
-        assertThat(say(connect(cluster.replica().node().port(), SessionCluster.ADMIN_PASSWORD), "CONFIG GET slowlog-max-len")).endsWith(" " + length);
-        assertThat(say(client, "ACL SETUSER reader on >pw +get ~*; AUTH reader pw; GET none; SET k v")).startsWith("+OK +OK $-1 -NOPERM");
+        assertThat(say(client, "AUTH admin-password; CONFIG SET slowlog-max-len " + length))
+                .isEqualTo("+OK +OK");
+        assertThat(say(
+                        connect(cluster.replica().node().port(), SessionCluster.ADMIN_PASSWORD),
+                        "CONFIG GET slowlog-max-len"))
+                .endsWith(" " + length);
+        assertThat(say(client, "ACL SETUSER reader on >pw +get ~*; AUTH reader pw; GET none; SET k v"))
+                .startsWith("+OK +OK $-1 -NOPERM");
         assertThat(say(client, "AUTH application-password; ACL LIST")).startsWith("+OK -NOPERM");
         post(client, "CLIENT REPLY SKIP; AUTH application-password");
         assertThat(say(client, "ECHO heard")).isEqualTo("$5 heard");
@@ -149,7 +170,8 @@ class SessionsTest {
 
         cluster.failOver();
 
-        assertThat(say(plain, "CLIENT ID; CLIENT GETNAME; GET k; GET none; WAIT 1 0")).isEqualTo(id + " $5 plain $3 two _ :1");
+        assertThat(say(plain, "CLIENT ID; CLIENT GETNAME; GET k; GET none; WAIT 1 0"))
+                .isEqualTo(id + " $5 plain $3 two _ :1");
         assertThat(say(queuing, "INCR n; EXEC")).isEqualTo("+QUEUED *2 :1 :2");
         assertThat(say(aborted, "EXEC")).startsWith("-EXECABORT");
         assertThat(say(watching, "MULTI; INCR n; EXEC")).endsWith("*-1");
@@ -165,12 +187,15 @@ class SessionsTest {
 
     @Test
     void failoversAndANewShardLoseAndRepeatNothing(@TempDir Path home) throws Exception {
-        try (SessionCluster own = new SessionCluster(home, SETTINGS); ExecutorService threads = Executors.newCachedThreadPool()) {
+        try (SessionCluster own = new SessionCluster(home, SETTINGS);
+                ExecutorService threads = Executors.newCachedThreadPool()) {
             AtomicBoolean isOver = new AtomicBoolean();
             List<Future<?>> loads = new ArrayList<>();
             RespConnection scanner = connect(own.port(0));
             say(scanner, "SELECT 5");
-            say(scanner, IntStream.range(0, 300).mapToObj(i -> "SET k" + i + " v").collect(Collectors.joining(";")));
+            say(
+                    scanner,
+                    IntStream.range(0, 300).mapToObj(i -> "SET k" + i + " v").collect(Collectors.joining(";")));
             Set<String> keys = new HashSet<>();
             String cursor = "0";
             RespConnection watching = connect(own.port(1));
@@ -205,7 +230,8 @@ class SessionsTest {
         }
     }
 
-    private static void countAndPublish(RespConnection writer, RespConnection subscriber, String name, AtomicBoolean isOver) {
+    private static void countAndPublish(
+            RespConnection writer, RespConnection subscriber, String name, AtomicBoolean isOver) {
         for (int n = 1; n < 1_000_000 && !isOver.get(); n++) {
             assertThat(say(writer, "MULTI; INCR " + name)).isEqualTo("+OK +QUEUED");
             assertThat(say(writer, "EXEC; PUBLISH " + name + " " + n)).startsWith("*1 :" + n + " :");
@@ -241,7 +267,8 @@ class SessionsTest {
         network.cut();
         network.resume();
 
-        assertThat(read(far, 9).replaceAll("UNCERTAIN.*?lost", "?")).isEqualTo("-? $1 v -? +OK +QUEUED -? +OK +QUEUED *1 $1 v");
+        assertThat(read(far, 9).replaceAll("UNCERTAIN.*?lost", "?"))
+                .isEqualTo("-? $1 v -? +OK +QUEUED -? +OK +QUEUED *1 $1 v");
         assertThat(say(far, "INCR n")).isEqualTo(":1");
         assertThat(read(reading, 1)).contains("1-1");
         assertThat(subscriber.read()).isEqualTo(RespReply.END);
@@ -261,7 +288,8 @@ class SessionsTest {
         client.expect("SET", key, value);
         client.socket().setSendBufferSize(64 << 10);
         client.send(("GET " + key + "\r\n").repeat(20_000) + "*1\r\nx");
-        assertThat(Stream.generate(client::read).limit(20_000)).allMatch(reply -> reply.text().equals(value));
+        assertThat(Stream.generate(client::read).limit(20_000))
+                .allMatch(reply -> reply.text().equals(value));
         client.send("\r\n");
         assertThat(read(client, 1)).startsWith("-ERR Protocol error");
     }
@@ -304,7 +332,8 @@ class SessionsTest {
         say(connect(port(true), SessionCluster.ADMIN_PASSWORD), "CONFIG RESETSTAT");
         for (int i = 0; i < 100; i++) {
             RespConnection client = connect(port(false));
-            assertThat(say(client, "CLIENT INFO; SELECT 4; CLIENT SETNAME used; QUIT")).contains(" name= ", " db=0 ");
+            assertThat(say(client, "CLIENT INFO; SELECT 4; CLIENT SETNAME used; QUIT"))
+                    .contains(" name= ", " db=0 ");
             assertThat(client.read()).isEqualTo(RespReply.END);
         }
         assertThat(say(observer, "INFO commandstats")).doesNotContainPattern("torc\\|host:calls=\\d\\d");

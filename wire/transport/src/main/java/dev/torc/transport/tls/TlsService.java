@@ -85,7 +85,7 @@ public final class TlsService implements TlsOptions {
                 while (!isClosed) {
                     LockSupport.parkNanos(this, ReloadingTls.PAUSE_NANOS);
                     reload(incoming);
- byPort.values().forEach(TlsService::reload);
+                    byPort.values().forEach(TlsService::reload);
                     reload(outgoingFiles);
                 }
             });
@@ -106,7 +106,9 @@ public final class TlsService implements TlsOptions {
 
     /** @throws IllegalStateException if the endpoint needs TLS, which is not configured */
     public void check(Endpoint endpoint) {
-        if (endpoint.tls() && incoming == null && !(endpoint instanceof Endpoint.Tcp tcp && byPort.containsKey(tcp.port()))) {
+        if (endpoint.tls()
+                && incoming == null
+                && !(endpoint instanceof Endpoint.Tcp tcp && byPort.containsKey(tcp.port()))) {
             throw new IllegalStateException("endpoint, " + endpoint + " (expected: TLS settings first)");
         }
     }
@@ -124,7 +126,8 @@ public final class TlsService implements TlsOptions {
         }
         isRefusing = false;
         ReloadingTls<TlsContext> own = byPort.isEmpty() ? null : byPort.get(socket.localPort());
-        RecordCodec codec = (own != null ? own : Objects.requireNonNull(incoming)).current().newCodec();
+        RecordCodec codec =
+                (own != null ? own : Objects.requireNonNull(incoming)).current().newCodec();
         connections.incrementAndGet();
         return codec;
     }

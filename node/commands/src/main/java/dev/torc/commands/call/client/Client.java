@@ -550,8 +550,8 @@ public final class Client {
         member = false;
         proxied = false;
         if (hosted != null) {
- hosted.isApplication(true); // only its proxy grants more
-}
+            hosted.isApplication(true); // only its proxy grants more
+        }
         noEvict = false;
         noTouch = false;
         monitor = false;

@@ -53,7 +53,8 @@ final class ScanCommands {
                 && (found.bytes < SharedHeap.SMALL_BYTES || SharedHeap.PROCESS.hasRoom(0, found.bytes)));
         Reply reply = call.reply();
         reply.array(2);
-        reply.bulk(Long.toUnsignedString(isPortable && cursor != 0 ? ScanCursor.number(true, shortProcess(call), cursor) : cursor));
+        reply.bulk(Long.toUnsignedString(
+                isPortable && cursor != 0 ? ScanCursor.number(true, shortProcess(call), cursor) : cursor));
         reply.bulks(found.keys);
     }
 

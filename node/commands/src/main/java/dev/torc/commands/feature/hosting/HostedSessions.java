@@ -27,7 +27,16 @@ public final class HostedSessions {
 
     /** Groups and commands that are not flagged read-only, but change nothing outside of their session. */
     private static final Set<String> REPEATABLE = Set.of(
-            "connection", "transactions", "info", "time", "role", "wait", "waitaof", "config|get", "script|load", "script|exists");
+            "connection",
+            "transactions",
+            "info",
+            "time",
+            "role",
+            "wait",
+            "waitaof",
+            "config|get",
+            "script|load",
+            "script|exists");
 
     private final ServerState server;
     private final AtomicLong lastId = new AtomicLong();
@@ -88,8 +97,8 @@ public final class HostedSessions {
                 return ELSEWHERE;
             }
             if (view.myShard() instanceof ClusterView.Shard shard) {
- hosted.epoch(shard.epoch());
-}
+                hosted.epoch(shard.epoch());
+            }
             return Verdict.RUN_REPEATS;
         });
     }
@@ -123,7 +132,8 @@ public final class HostedSessions {
 
     /** Returns the check of {@link ApplicationCommands}. */
     public AdmissionCheck applications() {
-        return checking((call, hosted, _) -> hosted.isApplication() ? ApplicationCommands.check(call) : Verdict.RUN_REPEATS);
+        return checking(
+                (call, hosted, _) -> hosted.isApplication() ? ApplicationCommands.check(call) : Verdict.RUN_REPEATS);
     }
 
     private interface Rule {

@@ -75,7 +75,8 @@ public final class Replay {
     private void track(ClientTracking tracking) {
         List<byte[]> prefixes = new ArrayList<>();
         tracking.prefixes().forEach(prefix -> Collections.addAll(prefixes, bytesOf("PREFIX"), prefix));
-        add("CLIENT TRACKING ON"
+        add(
+                "CLIENT TRACKING ON"
                         + (tracking.redirect() == 0 ? "" : " REDIRECT " + tracking.redirect())
                         + (tracking.broadcast() ? " BCAST" : "")
                         + (tracking.choice() == ClientTracking.Choice.ALL ? "" : " " + tracking.choice())
@@ -109,7 +110,8 @@ public final class Replay {
 
     private void add(String line, List<byte[]> arguments) {
         Stream<byte[]> start = Arrays.stream(line.split(" ")).map(Replay::bytesOf);
-        commands.writeBytes(RespClient.encode(Stream.concat(start, arguments.stream()).toList()));
+        commands.writeBytes(
+                RespClient.encode(Stream.concat(start, arguments.stream()).toList()));
     }
 
     private static byte[] bytesOf(String word) {

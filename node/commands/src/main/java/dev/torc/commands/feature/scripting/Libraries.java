@@ -100,9 +100,9 @@ public final class Libraries {
         return changes -> apply(edit, isForEachNode, changes);
     }
 
-    private synchronized ChangeResult apply(LibraryDraft.Edit edit, boolean isForEachNode, Map<Subject, String> changes) {
-        LibraryDraft draft =
-                new LibraryDraft(loaded().all(), isForEachNode, deletedElsewhere::contains);
+    private synchronized ChangeResult apply(
+            LibraryDraft.Edit edit, boolean isForEachNode, Map<Subject, String> changes) {
+        LibraryDraft draft = new LibraryDraft(loaded().all(), isForEachNode, deletedElsewhere::contains);
         try {
             ChangeResult result = edit.apply(draft);
             draft.deleted().forEach(name -> changes.put(new Subject(Kind.LIBRARY, name), Definitions.NONE));

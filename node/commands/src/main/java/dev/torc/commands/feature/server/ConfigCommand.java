@@ -16,7 +16,8 @@ final class ConfigCommand {
         List<Settings.Pair> found = call.server().settings().get(call.texts(2));
         if (call.client().hosted() instanceof HostedClient hosted) {
             found = found.stream()
-                    .filter(pair -> !hosted.isApplication() || !call.server().settings().isSensitive(pair.name()))
+                    .filter(pair ->
+                            !hosted.isApplication() || !call.server().settings().isSensitive(pair.name()))
                     .map(pair -> pair.name().equals("cluster-enabled") ? new Settings.Pair(pair.name(), "no") : pair)
                     .toList();
         }
@@ -53,6 +54,10 @@ final class ConfigCommand {
 
     static void rewrite(Call call) {
         // A hosted client's settings are stored when it sets them.
-        call.reply().okOrError(call.client().hosted() != null ? null : call.server().process().rewriteConfig());
+        call.reply()
+                .okOrError(
+                        call.client().hosted() != null
+                                ? null
+                                : call.server().process().rewriteConfig());
     }
 }

@@ -66,7 +66,7 @@ final class WaitCommands {
 
     private static boolean isNewOnReplica(Call call) {
         return call.client().hosted() == null
- && Wait.find(call.client(), WaitCommands.class) == null
+                && Wait.find(call.client(), WaitCommands.class) == null
                 && call.server().replication().primary() != null;
     }
 
@@ -90,7 +90,10 @@ final class WaitCommands {
         }
         wait.end();
         ErrorReply error = wait.interruption() == Wait.Interruption.ERROR ? Errors.UNBLOCKED : obstacle(server, wanted);
-        if (Errors.ROLE_CHANGED.equals(error) && call.mayWait() && client.hosted() instanceof HostedClient hosted && hosted.retryLater()) {
+        if (Errors.ROLE_CHANGED.equals(error)
+                && call.mayWait()
+                && client.hosted() instanceof HostedClient hosted
+                && hosted.retryLater()) {
             return null;
         }
         if (error != null) {
@@ -101,7 +104,8 @@ final class WaitCommands {
 
     /** Tells a client once that a failover has lost its writes. Other than hosted clients lose their connection. */
     private static void requireEarlierWrites(Call call) {
-        if (call.client().hosted() instanceof HostedClient hosted && HostedSessions.of(call.server()).hasLostWrites(hosted)) {
+        if (call.client().hosted() instanceof HostedClient hosted
+                && HostedSessions.of(call.server()).hasLostWrites(hosted)) {
             hosted.lastWrite(0, 0);
             throw new CommandException("UNCERTAIN a failover has lost writes of this client");
         }

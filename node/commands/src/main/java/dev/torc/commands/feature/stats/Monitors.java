@@ -59,8 +59,8 @@ public final class Monitors {
         byte[] line = line(call, nowMs).getBytes(StandardCharsets.ISO_8859_1);
         for (Client client : watching) {
             if (client.hosted() == null || !call.client().member()) {
- client.connection().push(line);
-}
+                client.connection().push(line);
+            }
         }
     }
 

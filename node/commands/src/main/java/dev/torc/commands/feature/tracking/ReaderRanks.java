@@ -36,7 +36,7 @@ final class ReaderRanks {
 
     ReaderRanks(Clients clients) {
         this.clients = clients;
- this.ranks = new Ranks(Map.of(), clients);
+        this.ranks = new Ranks(Map.of(), clients);
     }
 
     /** Counts places in the table that a client takes or, if negative, gives back. */

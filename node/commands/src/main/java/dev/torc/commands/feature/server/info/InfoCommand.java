@@ -65,7 +65,9 @@ public final class InfoCommand {
 
     public static void info(Call call) {
         Set<String> wanted = wanted(call.texts(1));
-        InfoText out = call.client().hosted() == null ? new InfoText() : new InfoText(Map.of("redis_mode", "standalone", "cluster_enabled", 0));
+        InfoText out = call.client().hosted() == null
+                ? new InfoText()
+                : new InfoText(Map.of("redis_mode", "standalone", "cluster_enabled", 0));
         String text = read(SECTIONS, new InfoSource(call.server(), call.nowMs()), wanted, out)
                 .toString();
         call.reply().verbatim("txt", text.getBytes(StandardCharsets.ISO_8859_1));
