@@ -90,8 +90,7 @@ final class Credentials {
     }
 
     boolean opensMetrics(String given) {
-        return secrets().stream()
-                .anyMatch(secret -> secret.hasSigned(secret.metricsPassword(), secret.sign(given)));
+        return secrets().stream().anyMatch(secret -> secret.hasSigned(secret.metricsPassword(), secret.sign(given)));
     }
 
     /**

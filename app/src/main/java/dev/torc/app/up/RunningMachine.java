@@ -84,7 +84,10 @@ final class RunningMachine implements AutoCloseable {
         if (!isReady && arrival.isServing()) {
             isReady = true;
             notices.print("Ready at " + (tls == null ? "redis://" : "rediss://") + configuration.self()
-                    + (arrival.isPasswordRefused() ? " for the users that you have configured" : " with the password in " + configuration.directory().password()));
+                    + (arrival.isPasswordRefused()
+                            ? " for the users that you have configured"
+                            : " with the password in "
+                                    + configuration.directory().password()));
         }
         if (isReady) {
             services.persist();
