@@ -11,15 +11,15 @@ PAUSE_S_MAX = 3
 
 
 class Stopwatch:
-    """Counts the CPU time of all threads of a server from now on, in the scheduler's nanoseconds."""
+    """Counts the CPU time of all threads of a server, or of its `pids`, from now on, in the scheduler's nanoseconds."""
 
     def __init__(self, server):
-        self.threads = Path(f"/proc/{server.process.pid}/task")
+        self.tasks = [Path(f"/proc/{pid}/task") for pid in getattr(server, "pids", None) or [server.process.pid]]
         self.before = self._times_ns()
 
     def _times_ns(self):
         times = {}
-        for thread in self.threads.iterdir():
+        for thread in [thread for task in self.tasks for thread in task.iterdir()]:
             with suppress(OSError):  # the thread has ended
                 compiles = (thread / "comm").read_text().startswith(("C1 ", "C2 "))
                 times[thread.name, compiles] = int((thread / "schedstat").read_text().split()[0])

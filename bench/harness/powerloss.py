@@ -2,21 +2,18 @@
 
 import os
 import signal
-import subprocess
 import time
 import urllib.request
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from random import random
 
-from harness.resp import Connection, ServerError
-from harness.server import Kind, die_with_parent, free_port
+from harness.machines import TIMEOUT_MS, call, start_with_sentinels, until, with_children
+from harness.server import Kind
 
-PATIENCE_S = 120
 ATTEMPT_S = 0.1
 ADMIN_DISTANCE = 10_000
-TIMEOUT_MS = 3000
 # By whether the lost machine has the primary, the active manager and ZooKeeper's leader.
 PLACEMENTS = {
     (True, False, False): "the primary",
@@ -25,23 +22,6 @@ PLACEMENTS = {
     (True, True, True): "the primary, the active manager and ZooKeeper's leader",
     (False, False, True): "a replica and ZooKeeper's leader",
 }
-
-
-def until(what: str, condition: Callable[[], object], pause_s: float = 0.2):
-    deadline = time.monotonic() + PATIENCE_S
-    while time.monotonic() < deadline:
-        with suppress(OSError, ServerError):
-            if result := condition():
-                return result
-        time.sleep(pause_s)
-    raise SystemExit(f"timed out waiting for {what}")
-
-
-def call(port: int, *words: str, password: str = "", timeout_s: float = 2):
-    with Connection(port, timeout_s) as connection:
-        if password:
-            connection.call("AUTH", password)
-        return connection.call(*words)
 
 
 @contextmanager
@@ -108,8 +88,7 @@ class Machines:
         )
 
     def _processes(self, port: int) -> list[int]:
-        supervisor = self.supervisors[port]
-        return [supervisor, *map(int, subprocess.check_output(["pgrep", "-P", str(supervisor)]).split())]
+        return with_children(self.supervisors[port])
 
     def _promote(self, port: int) -> bool:
         info = call(port + 1, "INFO", "replication", password=self.admin_password)
@@ -133,34 +112,10 @@ class Machines:
 def sentinel_pause_s(valkey: Kind, home: Path) -> float:
     """Starts three servers with a Sentinel each, and loses the primary with its Sentinel."""
     with ExitStack() as stack:
-
-        def start(lines: list[str], *flags: str) -> tuple[int, int]:
-            port = free_port()
-            directory = home / f"valkey-{port}"
-            directory.mkdir(exist_ok=True)
-            file = directory / "valkey.conf"
-            file.write_text("\n".join([f"port {port}", "bind 127.0.0.1", f"dir {directory}", *lines, ""]))
-            words = [*valkey.command, file, *flags]
-            process = subprocess.Popen(words, stdout=subprocess.DEVNULL, preexec_fn=die_with_parent)
-            stack.enter_context(process)
-            stack.callback(process.kill)
-            until("Valkey", lambda: call(port, "PING"))
-            return port, process.pid
-
-        primary, primary_pid = start(["repl-diskless-sync-delay 0"])
-        for _ in range(2):
-            start([f"replicaof 127.0.0.1 {primary}"])
-        until("the replicas", lambda: call(primary, "INFO", "replication").count("state=online") == 2)
-        settings = [
-            f"sentinel monitor main 127.0.0.1 {primary} 2",
-            f"sentinel down-after-milliseconds main {TIMEOUT_MS}",
-            f"sentinel failover-timeout main {2 * TIMEOUT_MS}",
-        ]
-        ports, pids = zip(*(start(settings, "--sentinel") for _ in range(3)), strict=True)
-        until("the Sentinels", lambda: all("slaves=2,sentinels=3" in call(port, "INFO", "sentinel") for port in ports))
+        servers, sentinels = start_with_sentinels(stack, valkey, home)
 
         def write():
-            _, port = call(ports[1], "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "main")
+            _, port = call(list(sentinels)[1], "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "main")
             return call(int(port), "SET", "key", "1", timeout_s=ATTEMPT_S)
 
-        return pause_s([primary_pid, pids[0]], write)
+        return pause_s([next(iter(pids.values())) for pids in (servers, sentinels)], write)

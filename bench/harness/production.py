@@ -13,7 +13,7 @@ from pathlib import Path
 
 from .paced import Client
 from .resp import ServerError, command
-from .server import ROOT, Kind, Server, die_with_parent, free_port
+from .server import ROOT, Kind, Server, cpu_s, die_with_parent, free_port
 from .tls import Certificate
 
 KEYS = 1_000_000
@@ -36,8 +36,8 @@ class Workload:
     def _write(self, rank: int) -> bytes:
         return command(b"SETEX", b"key:%012d" % rank, b"600", self.dice.randbytes(self.dice.randint(200, 1800)))
 
-    def fill(self) -> list[bytes]:
-        return [self._write(rank) for rank in reversed(range(FILL_KEYS))]
+    def fill(self, keys: int = FILL_KEYS) -> list[bytes]:
+        return [self._write(rank) for rank in reversed(range(keys))]
 
     def requests(self, count: int) -> list[bytes]:
         return [
@@ -156,7 +156,11 @@ def _await(condition: Callable[[], object]) -> None:
 
 
 def cpu_times_s(server: Server) -> tuple[float, float]:
+    return process_times_s(server.process.pid)
+
+
+def process_times_s(pid: int) -> tuple[float, float]:
     """Total and kernel CPU time of all threads and of finished children. The kernel's share is only sampled."""
-    fields = Path(f"/proc/{server.process.pid}/stat").read_text().rpartition(")")[2].split()
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     kernel, children_user, children_kernel = (int(ticks) / os.sysconf("SC_CLK_TCK") for ticks in fields[12:15])
-    return server.cpu_s() + children_user + children_kernel, kernel + children_kernel
+    return cpu_s(pid) + children_user + children_kernel, kernel + children_kernel

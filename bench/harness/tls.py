@@ -13,8 +13,10 @@ class Certificate:
     def __init__(self):
         self.folder = tempfile.TemporaryDirectory()
         words = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key -out cert".split()
+        words += ["-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1"]
         subprocess.run(words, cwd=self.folder.name, check=True, capture_output=True)
-        self.client = ssl.create_default_context(cafile=f"{self.folder.name}/cert")
+        self.file, self.key = f"{self.folder.name}/cert", f"{self.folder.name}/key"
+        self.client = ssl.create_default_context(cafile=self.file)
 
     def __enter__(self):
         return self
@@ -24,5 +26,5 @@ class Certificate:
 
     def settings(self):
         """Those of a server with a new port for TLS."""
-        files = {"tls-cert-file": f"{self.folder.name}/cert", "tls-key-file": f"{self.folder.name}/key"}
+        files = {"tls-cert-file": self.file, "tls-key-file": self.key}
         return {"tls-port": free_port(), "tls-auth-clients": "no"} | files
