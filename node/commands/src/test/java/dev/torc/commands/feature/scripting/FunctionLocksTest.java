@@ -159,7 +159,7 @@ class FunctionLocksTest {
         fcall.afterChoiceOfLocks = () -> libraries.store.changeLocally(libraries.edit(draft -> {
             draft.put(next);
             return ChangeResult.ok();
-        }));
+        }, false));
 
         assertThat(commands.run("fcall", "f", "1", "a")).isEqualTo(":1\r\n");
         assertThat(fcall.heldAll).containsExactly(false, true);
