@@ -160,9 +160,10 @@ public final class ReplicationNode implements ServerReplication {
         });
         followSettings();
         torc.persistence().onSynced(this::diskProgress);
-        if (!role.isPrimary()) {
+        if (role.target() instanceof Target configured) {
             thread.submit(() -> {
-                if (role.link() == null) { // a REPLICAOF that came just after the loading has made the link already
+                // A REPLICAOF just after the loading opens its own link, and would abort this one's full sync.
+                if (role.link() == null && configured.equals(role.target())) {
                     role.connect();
                 }
             });
