@@ -35,7 +35,7 @@ final class Handshake {
     /** TORC HOST: turns a proxy's connection into a link for hosted sessions. */
     static void host(Call call) {
         if (!call.client().member()) {
-            throw new CommandException("NOPERM TORC HOST requires the cluster secret");
+            throw new CommandException("NOPERM only the cluster's own processes may run TORC HOST");
         }
         if (!call.client().connection().hostSessions(call.requireInt(2))) {
             throw new CommandException("ERR this node does not know that version of the session protocol");
