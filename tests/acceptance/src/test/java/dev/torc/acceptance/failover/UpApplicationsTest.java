@@ -32,7 +32,7 @@ class UpApplicationsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        up = new UpProcess(home, "--proxy=sessions");
+        up = new UpProcess(home);
     }
 
     @Test
@@ -43,6 +43,23 @@ class UpApplicationsTest {
                 queue.awaitJobs();
                 queue.finish();
             }
+        }
+    }
+
+    @Test
+    void withSessionsTheNodeServesTheApplicationPort(@TempDir Path other) throws Exception {
+        try (UpProcess machine = new UpProcess(other, "--proxy=sessions");
+                JobQueue celery = JobQueue.celery(other, machine.database(0));
+                RespConnection client = new RespConnection(TestCluster.HOST, machine.port, 60_000)) {
+            celery.awaitJobs();
+            celery.finish();
+            client.expect("AUTH", UpProcess.PASSWORD);
+            assertThat(client.call("INFO", "server").text())
+                    .contains("redis_mode:standalone")
+                    .doesNotContain("torc_role:proxy");
+            assertThat(client.call("INFO", "commandstats").text())
+                    .as("links from another process")
+                    .doesNotContain("torc|host");
         }
     }
 

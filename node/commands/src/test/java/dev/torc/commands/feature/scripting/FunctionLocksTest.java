@@ -156,10 +156,12 @@ class FunctionLocksTest {
         load(library("", READS_ITS_KEY));
         Libraries libraries = Libraries.of(commands.server());
         Library next = Library.load(library("", READS_ANOTHER_KEY), commands.server(), new LoadBudget());
-        fcall.afterChoiceOfLocks = () -> libraries.store.changeLocally(libraries.edit(draft -> {
-            draft.put(next);
-            return ChangeResult.ok();
-        }, false));
+        fcall.afterChoiceOfLocks = () -> libraries.store.changeLocally(libraries.edit(
+                draft -> {
+                    draft.put(next);
+                    return ChangeResult.ok();
+                },
+                false));
 
         assertThat(commands.run("fcall", "f", "1", "a")).isEqualTo(":1\r\n");
         assertThat(fcall.heldAll).containsExactly(false, true);
