@@ -29,6 +29,41 @@ const libraries = {
       cache.getOrSet({ key, ttl: ttl * 1000, factory: async (context) => (await query()) || context.skip() });
     return { get, remove: (key) => cache.delete({ key }) };
   },
+
+  // Its values contain timestamps. It shares loads among the users of one adapter, so with an adapter for each
+  // request, the workers behave like separate processes.
+  async cachified() {
+    const { cachified } = await import('@epic-web/cachified');
+    const { redisCacheAdapter } = await import('cachified-redis-adapter');
+    const redis = await require('@keyv/redis').createClient({ url: `redis://${host}:${port}` }).connect();
+    function get(key, ttl, query) {
+      async function getFreshValue({ metadata }) {
+        const row = await query();
+        if (!row) metadata.ttl = -1;
+        return row;
+      }
+      return cachified({ key, ttl: ttl * 1000, cache: redisCacheAdapter(redis), getFreshValue });
+    }
+    return { get, remove: (key) => redis.del(key) };
+  },
+
+  // It asks for the TTL after each hit, and refreshes a value in the background when that is low.
+  dedupe() {
+    const client = new (require('ioredis').Redis)(Number(port), host);
+    const cache = require('async-cache-dedupe').createCache({ storage: { type: 'redis', options: { client } } });
+    const options = { serialize: ({ key }) => key, ttl: ({ ttl }) => ttl, stale: ({ ttl }) => Math.floor(ttl / 10) };
+    cache.define('shop', options, async (request) => {
+      const row = await (request.loading = request.query());
+      return { row, ttl: row ? request.ttl : 0 };
+    });
+    async function get(key, ttl, query) {
+      const request = { key, ttl: Number(ttl), query };
+      const { row } = await cache.shop(request);
+      await request.loading; // a background load uses this worker's connection to the caller
+      return row;
+    }
+    return { get, remove: (key) => cache.clear('shop', { key }) };
+  },
 };
 
 function cacheAside(cache, set) {

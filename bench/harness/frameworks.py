@@ -24,9 +24,13 @@ PATTERNS = {
     "Keyv": "product:*",
     "dogpile": "product:*",
     "Symfony": "shop:product.*",
+    "cachified": "product:*",
+    "dedupe": "shop~product:*",
+    "MediaWiki": "WANCache:shop:product:*v",
+    "cacheops": "as:*",
 }
 
-NODE_LIBRARIES = {"Node": "ioredis", "bentocache": "bentocache", "Keyv": "keyv"}
+NODE_LIBRARIES = {"Node": "ioredis"} | {name: name.lower() for name in ("bentocache", "Keyv", "cachified", "dedupe")}
 
 
 def build(name, folder):
@@ -34,7 +38,8 @@ def build(name, folder):
     if name in NODE_LIBRARIES:
         for file in ("package.json", "package-lock.json"):
             shutil.copy(FOLDER / file, folder)
-        subprocess.run(["npm", "ci", "--silent", "--ignore-scripts", "--prefer-offline"], cwd=folder, check=True)
+        if not Path(folder, "node_modules").exists():
+            subprocess.run(["npm", "ci", "--silent", "--ignore-scripts", "--prefer-offline"], cwd=folder, check=True)
         return ["node", shutil.copy(FOLDER / "with_node.js", folder), NODE_LIBRARIES[name]]
     if name in ("Spring", "@CachePut"):
         jdk = subprocess.check_output(["./torc", "--jdk"], cwd=ROOT, text=True).strip()
@@ -52,6 +57,8 @@ def build(name, folder):
         "Laravel": ["php", FOLDER / "with_laravel.php"],
         "dogpile": [DEBIANS_PYTHON, "-B", FOLDER / "with_dogpile.py"],
         "Symfony": ["php", FOLDER / "with_symfony.php"],
+        "MediaWiki": ["php", FOLDER / "with_mediawiki.php", ROOT / ".torc/mediawiki/usr/share/mediawiki"],
+        "cacheops": [DEBIANS_PYTHON, "-B", FOLDER / "with_cacheops.py"],
         "FETCH": [DEBIANS_PYTHON, "-B", FOLDER / "with_fetch.py"],
     }[name]
 
@@ -64,7 +71,9 @@ def application(words, cache_port, cores):
         try:
             port = process.stdout.readline().strip()
             if not port.isdigit():
-                raise SystemExit(f"{words[-1]} did not start. `scripts/install-programs` installs what it needs.\n{port}")
+                raise SystemExit(
+                    f"{words[-1]} did not start. `scripts/install-programs` installs what it needs.\n{port}"
+                )
             yield int(port)
         finally:
             process.terminate()
