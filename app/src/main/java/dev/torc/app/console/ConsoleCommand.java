@@ -91,7 +91,14 @@ public final class ConsoleCommand extends TerminalCommand {
         // With --host there may be a reverse proxy on this machine, and it need not send any header that shows it.
         Trusted who = trustsNetwork ? Trusted.NETWORK : hosts.isEmpty() ? Trusted.THIS_MACHINE : Trusted.NOBODY;
         Console console = new Console(new Console.Options(
-                nodes.cluster(), names, isReadOnly, () -> who, environment, ConsoleControl::open, backups));
+                nodes.cluster(),
+                names,
+                isReadOnly,
+                () -> who,
+                environment,
+                ConsoleControl::open,
+                backups,
+                List.of(nodes.loginArguments())));
         console.watchFromNow();
         return console;
     }

@@ -67,6 +67,7 @@ public final class Console implements HttpHandler, AutoCloseable {
      * @param environment shown on all pages; "production" gets a warning colour. Empty for none
      * @param managers connects to a cluster's managers
      * @param backups where new backups get a folder: a folder of this machine, or s3://BUCKET/FOLDER
+     * @param login the login options for printed commands. They name files, and hold no secret
      */
     public record Options(
             Cluster cluster,
@@ -75,7 +76,20 @@ public final class Console implements HttpHandler, AutoCloseable {
             Supplier<Trusted> trusted,
             String environment,
             ClusterControl.Opener managers,
-            String backups) {}
+            String backups,
+            List<String> login) {
+        /** For a console that was started without login options. */
+        public Options(
+                Cluster cluster,
+                Set<String> names,
+                boolean isReadOnly,
+                Supplier<Trusted> trusted,
+                String environment,
+                ClusterControl.Opener managers,
+                String backups) {
+            this(cluster, names, isReadOnly, trusted, environment, managers, backups, List.of());
+        }
+    }
 
     private final Options options;
     private final Guard guard;
@@ -107,7 +121,10 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.get("history", live::history, Right.WATCH),
                         Route.get("compression", new CompressionApi()::serve, Right.WATCH),
                         Route.get("memory", new MemoryApi(watcher)::serve, Right.WATCH),
-                        Route.get("shield", ShieldApi::list, Right.SHIELD),
+                        Route.get(
+                                "shield",
+                                (exchange, user) -> ShieldApi.list(exchange, user, options.login),
+                                Right.SHIELD),
                         Route.of("POST", "shield", CHANGES, Gate.SMALL_BODY, ShieldApi::add),
                         Route.of("DELETE", "shield", CHANGES, 0, ShieldApi::remove),
                         Route.get("activity", live::activity, Right.INSPECT),

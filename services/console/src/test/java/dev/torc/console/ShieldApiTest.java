@@ -53,6 +53,25 @@ class ShieldApiTest {
     }
 
     @Test
+    void aSuggestedCommandLogsIn() throws Exception {
+        console.setUser("watcher", "+shield|list +shield|suggest");
+        for (String key : List.of("product:1", "product:2")) {
+            console.ask("GET", key);
+            console.ask("GET", key);
+            console.ask("SET", key, "v", "EX", "60");
+            console.ask("SET", key, "v", "EX", "60");
+        }
+
+        assertThat(console.get("/v1/shield").toString())
+                .contains("torc shield 'product:*'")
+                .doesNotContain("--password-file");
+        assertThat(map(console.as(basic("watcher", "secret"), "GET", "/v1/shield", ""))
+                        .toString())
+                .contains(" --user watcher --password-file FILE")
+                .doesNotContain("secret");
+    }
+
+    @Test
     void aWrongRuleIsRefused() throws Exception {
         for (String wrong : List.of("{}", "{\"pattern\": \"\"}", "{\"pattern\": \"p\", \"withinMs\": 1}")) {
             assertThat(console.json("POST", "/v1/shield", wrong).statusCode())
