@@ -177,6 +177,26 @@ class ShieldAtReplicasTest {
         assertThat(keeps(replica, "p:3")).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ping", "bgrewriteaof"})
+    void aProvisionalValueKeepsBothExpiryTimesInRestartsAndAtReplicas(String then) throws IOException {
+        primary.ask("del p:1");
+        primary.ask("set p:1 v exat 4000000000");
+        primary.ask(then);
+        awaitTrue(() -> primary.info("aof_rewrite_in_progress").equals("0"));
+        primary.stop();
+        primary.start();
+        link(replica, primary);
+        assertThat(replica.ask("expiretime p:1")).isEqualTo(":4000000000");
+
+        primary.ask("persist p:1");
+        catchUp();
+
+        assertThat(replica.ask("ttl p:1")).isEqualTo(":-1");
+        replica.ask("client no-touch on");
+        assertThat(Long.parseLong(replica.ask("ttl p:1").substring(1))).isBetween(1L, 600L);
+    }
+
     @Test
     void fullCopyKnowsThatItLacksRecentTags() throws IOException {
         primary.ask("get p:1");

@@ -19,6 +19,7 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.OpaqueView;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Slots;
@@ -265,7 +266,7 @@ public final class HeldValue implements AutoCloseable {
             int type = Record.type(record());
             payload = PayloadDialects.write(type, value.of(partition, record()), extension, dialect, leftOut);
         }
-        if (payload != null && extension != extensionAddress()) {
+        if (payload != null && !dialect.isTorc() && ProvisionalMark.hasOtherData(extensionAddress())) {
             leftOut.accept(EXTENSION);
         }
         return payload;
@@ -283,7 +284,7 @@ public final class HeldValue implements AutoCloseable {
             if (same == null) {
                 return read(value, Record.NEVER).type() == null ? payload : payload(dialect, leftOut);
             }
-            if (value.extension() != 0 && !dialect.isTorc()) {
+            if (ProvisionalMark.hasOtherData(value.extension()) && !dialect.isTorc()) {
                 leftOut.accept(EXTENSION);
             }
             return same;
@@ -305,7 +306,7 @@ public final class HeldValue implements AutoCloseable {
             case OpaqueType type -> type.build(opaque(), commands);
         }
         commands.finish().forEach(leftOut);
-        if (extensionAddress() != 0) {
+        if (ProvisionalMark.hasOtherData(extensionAddress())) {
             leftOut.accept(EXTENSION);
         }
     }

@@ -12,7 +12,7 @@ import java.util.Arrays;
  * <pre>
  * offset 0   1     length of all this, at most 255
  *        1   1     what follows: bit 0 fresh until, 1 flags, 2 unique number, 3 tags; bit 4 alone is a mark
- *            0, 8  fresh until, Unix milliseconds
+ *            0, 8  fresh until, Unix milliseconds; or a {@link ProvisionalMark}
  *            0, 4  memcached's flags
  *            0, 8  memcached's unique number ("cas")
  *            0, 8  number of the last invalidation when the entry got its tags, see {@link Invalidations}
@@ -41,7 +41,7 @@ public final class Extension {
      */
     public static final long VACANT = 1;
 
-    private static final int HEAD = 2;
+    static final int HEAD = 2;
     private static final int FRESH = 1;
     private static final int FLAGS = 2;
     private static final int UNIQUE = 4;
@@ -73,7 +73,7 @@ public final class Extension {
             return this;
         }
         has = Memory.getUnsignedByte(from + 1);
-        freshUntilMs = freshUntil(from);
+        freshUntilMs = freshField(from);
         flags = flagsOf(from);
         unique = uniqueOf(from);
         if ((has & TAGS) != 0) {
@@ -88,6 +88,15 @@ public final class Extension {
         freshUntilMs = ms;
         has = ms == ALWAYS ? has & ~FRESH : has | FRESH;
         return this;
+    }
+
+    /** Puts a {@link ProvisionalMark} in place of the time until which the value is fresh. */
+    public Extension provisionalMark(long clientExpireAtMs, long deadlineMs) {
+        return freshUntilMs(ProvisionalMark.of(clientExpireAtMs, deadlineMs));
+    }
+
+    public Extension withoutProvisionalMark() {
+        return ProvisionalMark.is(freshUntilMs) ? freshUntilMs(ALWAYS) : this;
     }
 
     /** Sets the entry's mark, which has no value. */
@@ -265,6 +274,11 @@ public final class Extension {
 
     /** Returns until when the value is fresh, in Unix milliseconds. */
     public static long freshUntil(long extension) {
+        long field = freshField(extension);
+        return ProvisionalMark.is(field) ? ALWAYS : field;
+    }
+
+    static long freshField(long extension) {
         return extension != 0 && (Memory.getByte(extension + 1) & FRESH) != 0
                 ? Memory.getLong(extension + HEAD)
                 : ALWAYS;

@@ -35,8 +35,8 @@ public final class ExtensionEditor {
     }
 
     /**
-     * Sets or removes the number of a key's value ({@link Extension#unique}). The key counts as unchanged, and
-     * listeners are not called.
+     * Sets or removes the number of a key's value ({@link Extension#unique}), or its {@link ProvisionalMark}. The key
+     * counts as unchanged, and listeners are not called.
      *
      * @param record result of {@link Partition#find}, not 0
      * @param extension the record's extension with the new number; it must not lie in the record

@@ -52,6 +52,9 @@ public final class FormatLevel {
     /** The level from which collections can be stored compressed. */
     public static final int COMPRESSED_COLLECTIONS = CLUSTER_SETTINGS;
 
+    /** The level from which an entry can have a {@link ProvisionalMark}. */
+    public static final int PROVISIONAL_MARKS = CLUSTER_SETTINGS;
+
     /** The level of this version. */
     public static final int CURRENT = CLUSTER_SETTINGS;
 

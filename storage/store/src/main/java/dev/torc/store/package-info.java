@@ -28,6 +28,7 @@
  * <pre>
  * records: the bytes of an entry
  *   shared  Record Extension
+ *   own     ProvisionalMark
  *
  * index: finds the record of a key
  *   shared  Index Directory Segment SegmentList IndexCheck IndexLayout

@@ -5,6 +5,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.AccessHistory;
 import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.notes.Notes;
 import dev.torc.values.Bytes;
@@ -119,6 +120,17 @@ public final class RdbWriter {
      * value before it. Takes up to two {@link #ITEM_ROOM}s and {@link Extension#BYTES_MAX} bytes.
      */
     public void extension(long extension) {
+        if (!ProvisionalMark.isIn(extension)) {
+            extensionField(extension);
+        } else if (ProvisionalMark.hasOtherData(extension)) { // RDB has no format level, so it gets only the deadline
+            try (NativeBuffer rest = NativeBuffer.confined(Extension.BYTES_MAX)) {
+                extensionField(
+                        new Extension().read(extension).withoutProvisionalMark().write(rest.address()));
+            }
+        }
+    }
+
+    private void extensionField(long extension) {
         target.putByte(at++, Rdb.AUX);
         shortText(Rdb.EXTENSION);
         int length = Extension.length(extension);

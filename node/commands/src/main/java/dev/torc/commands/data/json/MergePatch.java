@@ -2,6 +2,7 @@ package dev.torc.commands.data.json;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
 import dev.torc.values.json.Document;
@@ -43,6 +44,10 @@ final class MergePatch {
         Document patch = documents.given.parse(3);
         if (path.isRoot() && !Documents.exists(call.findView(call.key(), Access.PEEK))) {
             SetCommands.reply(call, SetCommands.store(call, call.key(), 0, documents.given.bytes()));
+            return;
+        }
+        if (path.isRoot() && !ShieldedStores.keepsMerge(call, call.key(), call.address(3), call.length(3))) {
+            SetCommands.reply(call, true);
             return;
         }
         Document plain = withoutNulls(documents);

@@ -7,6 +7,7 @@ import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -77,7 +78,7 @@ final class Expiry {
 
     /** Whether the options allow the new expiry. A key without one counts as expiring never. */
     private static boolean applies(long record, long expireAtMs, int options) {
-        long now = Record.expireAtMs(record);
+        long now = ProvisionalMark.clientExpireAtMs(record);
         boolean none = now == Record.NEVER;
         return ((options & NX) == 0 || none)
                 && ((options & XX) == 0 || !none)
@@ -88,7 +89,7 @@ final class Expiry {
     static void persist(Call call) {
         Key key = call.key();
         long record = call.findMetadata(key, Access.WRITE);
-        if (record == 0 || !Record.hasExpiry(record)) {
+        if (record == 0 || ProvisionalMark.clientExpireAtMs(record) == Record.NEVER) {
             call.reply().integer(0);
             return;
         }
@@ -106,7 +107,7 @@ final class Expiry {
             call.reply().integer(-2);
             return;
         }
-        long at = Record.expireAtMs(record);
+        long at = ShieldedReads.expireAtMs(call, record);
         if (at == Record.NEVER) {
             call.reply().integer(-1);
             return;

@@ -9,6 +9,7 @@ import dev.torc.protocol.text.LongDouble;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Extension;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -100,7 +101,7 @@ final class BoundedCounter {
     /** Stores the first bytes of scratch memory as the key's value, and changes its expiry. */
     private static void store(Call call, CounterOptions options, long record, int encoding, int length) {
         Key key = call.key();
-        long before = record == 0 ? Record.NEVER : Record.expireAtMs(record);
+        long before = record == 0 ? Record.NEVER : ProvisionalMark.clientExpireAtMs(record);
         boolean expires = options.expireAtMs != Record.NEVER && !(options.onlyFirstExpiry && before != Record.NEVER);
         if (expires && options.expireAtMs <= call.nowMs()) {
             if (call.partition(key).delete(call.db(), key)) {

@@ -5,6 +5,7 @@ import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -48,7 +49,8 @@ final class GetCommands {
         StringCommands.replyValue(call, record);
         if (Options.has(options, Options.EXAT | Options.PXAT) && expireAtMs <= call.nowMs()) {
             call.partition(key).delete(call.db(), key);
-        } else if (expireAtMs != Record.NEVER || Options.has(options, Options.PERSIST) && Record.hasExpiry(record)) {
+        } else if (expireAtMs != Record.NEVER
+                || Options.has(options, Options.PERSIST) && ProvisionalMark.clientExpireAtMs(record) != Record.NEVER) {
             ProvisionalExpiry.set(call, key, record, expireAtMs);
         }
     }

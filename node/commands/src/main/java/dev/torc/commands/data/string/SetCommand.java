@@ -7,8 +7,8 @@ import dev.torc.commands.feature.caching.Tags;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Extension;
-import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import java.util.Objects;
@@ -70,34 +70,26 @@ public final class SetCommand {
             return false;
         }
         boolean keepsTtl = Options.has(options, Options.KEEP_TTL) && record != 0;
-        long wantedUntil = keepsTtl ? Record.expireAtMs(record) : expireAtMs;
+        long wantedUntil = keepsTtl ? ProvisionalMark.clientExpireAtMs(record) : expireAtMs;
         long kept = keepsParts && record != 0 ? Record.extension(record) : 0;
-        Partition partition = call.partition(key);
         if (isPast) {
             call.delete(key);
         } else if (Options.has(options, Options.LEASE)) {
-            long until = ProvisionalExpiry.ofNewValue(call, key, wantedUntil);
-
             long extension = extension(call, options, kept, freshUntilMs, lastInvalidation);
-            partition.load(() ->
-                    partition.setExtended(call.db(), key, type, 0, value, length, until, extension, call.nowMs()));
-        } else if (isKept(call, key, options, value, length)) {
-            long until = ProvisionalExpiry.ofNewValue(call, key, wantedUntil);
-
-            if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
-                long extension = extension(call, options, kept, freshUntilMs, lastInvalidation);
-                partition.setExtended(call.db(), key, type, 0, value, length, until, extension, call.nowMs());
-            } else {
-                partition.set(call.db(), key, type, 0, value, length, until, call.nowMs());
-            }
+            call.partition(key)
+                    .load(() -> ProvisionalExpiry.store(call, key, type, value, length, wantedUntil, extension));
+        } else if (isKept(call, key, options, value, length, wantedUntil)) {
+            boolean isExtended = kept != 0 || Options.has(options, Options.EXTENSIONS);
+            long extension = isExtended ? extension(call, options, kept, freshUntilMs, lastInvalidation) : 0;
+            ProvisionalExpiry.store(call, key, type, value, length, wantedUntil, extension);
         }
         return true;
     }
 
     /** Asks the shield. A client that compares knows the present value, so it ends no load. */
-    private static boolean isKept(Call call, Key key, long options, long value, int length) {
+    private static boolean isKept(Call call, Key key, long options, long value, int length, long expireAtMs) {
         boolean replacesKnown = Options.has(options, Options.IFEQ | Options.IFDEQ);
-        return replacesKnown || ShieldedStores.keeps(call, key, value, length, tags(call, options));
+        return replacesKnown || ShieldedStores.keeps(call, key, value, length, expireAtMs, tags(call, options));
     }
 
     /** Returns the tags that the options name, or null. */
@@ -143,11 +135,6 @@ public final class SetCommand {
         }
         extension.flags(flags);
         return extension;
-    }
-
-    /** Stores argument {@code i} as the key's value, with an extension. */
-    static void store(Call call, Key key, int i, long expireAtMs, Extension extension) {
-        call.setString(key, 0, call.address(i), call.length(i), expireAtMs, extension.write(call.scratch()));
     }
 
     /** Returns whether the options allow to replace the key's value. */

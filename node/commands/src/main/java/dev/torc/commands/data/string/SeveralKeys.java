@@ -6,6 +6,7 @@ import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -67,16 +68,13 @@ final class SeveralKeys {
         }
         for (int i = 2; i < end && mayStore; i += 2) {
             Key key = call.key(i);
-            if (!ShieldedStores.keeps(call, key, call.address(i + 1), call.length(i + 1), null)) {
-                continue;
-            }
             long old = Options.has(options, Options.KEEP_TTL) ? call.findMetadata(key, Access.PEEK) : 0;
-            long until = ProvisionalExpiry.ofNewValue(call, key, old == 0 ? expireAtMs : Record.expireAtMs(old));
+            long until = old == 0 ? expireAtMs : ProvisionalMark.clientExpireAtMs(old);
             long kept = old == 0 ? 0 : Record.extension(old);
-            if (kept == 0) {
-                StringCommands.store(call, key, i + 1, until);
-            } else {
-                SetCommand.store(call, key, i + 1, until, SetCommand.keptParts(kept, options));
+            long extension = kept == 0 ? 0 : SetCommand.keptParts(kept, options).write(call.scratch());
+            if (ShieldedStores.keeps(call, key, call.address(i + 1), call.length(i + 1), until, null)) {
+                ProvisionalExpiry.store(
+                        call, key, Record.STRING, call.address(i + 1), call.length(i + 1), until, extension);
             }
         }
         call.reply().integer(mayStore ? 1 : 0);

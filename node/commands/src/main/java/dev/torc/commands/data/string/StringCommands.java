@@ -53,8 +53,8 @@ public final class StringCommands {
 
     /** Stores a value like {@link #store}, unless the shield takes it for an outdated load's. */
     static void offer(Call call, Key key, int i, long expireAtMs) {
-        if (ShieldedStores.keeps(call, key, call.address(i), call.length(i), null)) {
-            store(call, key, i, ProvisionalExpiry.ofNewValue(call, key, expireAtMs));
+        if (ShieldedStores.keeps(call, key, call.address(i), call.length(i), expireAtMs, null)) {
+            ProvisionalExpiry.store(call, key, Record.STRING, call.address(i), call.length(i), expireAtMs, 0);
         }
     }
 

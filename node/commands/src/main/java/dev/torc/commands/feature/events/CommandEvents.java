@@ -5,6 +5,7 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Partition;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
@@ -87,7 +88,7 @@ record CommandEvents(
 
     boolean hasExpiry(ChangedKey key) {
         long record = find(key);
-        return record != 0 && Record.hasExpiry(record);
+        return record != 0 && ProvisionalMark.clientExpireAtMs(record) != Record.NEVER;
     }
 
     /** Returns the key's record, or 0. */

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.memcached;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.store.Keyspace;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 
 /** The reply to "stats cachedump CLASS LIMIT": some keys with their sizes and expiry times. */
@@ -66,7 +67,7 @@ public final class CacheDump {
         if (key.isEmpty() || key.chars().anyMatch(c -> c <= ' ')) {
             return; // such a key of a Redis client would break the reply's lines
         }
-        long expireAtMs = Record.expireAtMs(record, layout);
+        long expireAtMs = ProvisionalMark.clientExpireAtMs(record);
         out.append("ITEM ")
                 .append(key)
                 .append(" [")

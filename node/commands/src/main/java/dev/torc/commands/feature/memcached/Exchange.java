@@ -17,6 +17,7 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.UniqueNumbers;
 import dev.torc.store.hashing.Key;
@@ -113,8 +114,8 @@ final class Exchange {
     }
 
     /** Returns whether the shield keeps the request's data. If not, the entry is gone. */
-    boolean keepsData() {
-        boolean keeps = ShieldedStores.keeps(call, key(), call.address(3), call.length(3), null);
+    boolean keepsData(long expireAtMs) {
+        boolean keeps = ShieldedStores.keeps(call, key(), call.address(3), call.length(3), expireAtMs, null);
         record = keeps ? record : 0;
         return keeps;
     }
@@ -185,7 +186,7 @@ final class Exchange {
 
     /** Returns when the entry expires: Unix milliseconds or {@link Record#NEVER}. */
     long expireAtMs() {
-        return Record.expireAtMs(record);
+        return ProvisionalMark.clientExpireAtMs(record);
     }
 
     /** Returns the seconds until the entry expires, rounded up; -1 if it never does. */
@@ -247,13 +248,8 @@ final class Exchange {
             return;
         }
         extension.clear().flags(clientFlags).freshUntilMs(freshUntilMs);
-        call.setString(
-                key(),
-                0,
-                value,
-                length,
-                ProvisionalExpiry.ofNewValue(call, key(), expireAtMs),
-                extension.write(extensionBytes.address()));
+        ProvisionalExpiry.store(
+                call(), key(), Record.STRING, value, length, expireAtMs, extension.write(extensionBytes.address()));
     }
 
     /** Returns whether a time to live is over already: it is negative, or a Unix time that has passed. */

@@ -169,7 +169,7 @@ final class MetaRequests {
             boolean taken = old && x.isLeased();
             long fresh = old ? x.nowMs() - 1 : Extension.ALWAYS;
             long expireAtMs = old ? x.expireAtMs() : x.expireAtMs(flags.exptime()); // an old value lives no longer
-            if (compares || x.keepsData()) {
+            if (compares || x.keepsData(expireAtMs)) {
                 x.storeUntil(x.call().address(3), size, flags.clientFlags(), expireAtMs, fresh);
             }
             if (taken) {

@@ -94,7 +94,10 @@ final class TextRequests {
         if (verb == Verb.CAS) {
             x.count(!exists ? Counter.CAS_MISSES : stored ? Counter.CAS_HITS : Counter.CAS_BADVAL);
         }
-        if (stored && verb != Verb.APPEND && verb != Verb.PREPEND && (verb == Verb.CAS || x.keepsData())) {
+        if (stored
+                && verb != Verb.APPEND
+                && verb != Verb.PREPEND
+                && (verb == Verb.CAS || x.keepsData(x.expireAtMs(x.request.exptime())))) {
             x.store(x.call().address(3), x.call().length(3), x.request.clientFlags(), x.request.exptime());
         }
         reply(x, stored ? STORED : verb != Verb.CAS ? NOT_STORED : exists ? EXISTS : NOT_FOUND);

@@ -81,13 +81,14 @@ final class ReplicatedValues {
                 : null;
     }
 
-    /** Returns an entry's extension without memcached's number, which differs between regions. */
+    /** Returns an entry's extension without memcached's number and the shield's mark, which are local to a region. */
     String extension(long record) {
         long own = Record.extension(record, Record.layout(record));
         if (own == 0) {
             return "";
         }
-        return NativeText.latin1(extension.read(own).unique(0).toArray());
+        return NativeText.latin1(
+                extension.read(own).unique(0).withoutProvisionalMark().toArray());
     }
 
     boolean hasTags(long record) {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** A rule in force on this server, with what it has learnt and counted. Any thread. */
@@ -63,6 +64,7 @@ public final class ActiveRule {
     private static final long WARNING_INTERVAL_MS = 600_000;
 
     final LoadHistory history = new LoadHistory();
+    final LearnedWindow window;
 
     /** When any key of this rule may have changed without a record in {@link GroupChanges}, or 0. */
     volatile long allChangedMs;
@@ -81,7 +83,8 @@ public final class ActiveRule {
     private volatile ShieldRule rule;
     private volatile Source source = Source.SETTING;
 
-    ActiveRule(ShieldRule rule) {
+    ActiveRule(ShieldRule rule, LongSupplier clock) {
+        this.window = new LearnedWindow(clock);
         this.rule = rule;
         this.pattern = rule.pattern().getBytes(StandardCharsets.ISO_8859_1);
         this.prefix = rule.pattern().split("[*?\\[\\\\]", 2)[0].getBytes(StandardCharsets.ISO_8859_1);
@@ -98,7 +101,12 @@ public final class ActiveRule {
     /** Returns how long a load may take, which is also how long values are provisional after a change. */
     int windowMs() {
         ShieldRule now = rule;
-        return now.isAdaptive() ? Math.max(now.withinMs(), 2 * history.slowestMs()) : now.withinMs();
+        return now.isAdaptive() ? window.ms() : now.withinMs();
+    }
+
+    /** Returns how long after a miss readers expect its SET. */
+    long patienceMs() {
+        return Math.min(history.longestMs(), windowMs());
     }
 
     /** Returns the warnings that are to be logged now. */

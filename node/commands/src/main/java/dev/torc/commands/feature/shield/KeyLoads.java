@@ -2,7 +2,7 @@ package dev.torc.commands.feature.shield;
 
 /**
  * Counts the open loads of one key, and decides which SETs are suspect. A rule with options drops all of these, and an
- * adaptive rule asks its {@link DropBudget}. Times are milliseconds of a monotonic clock. Guarded by the lock of the
+ * adaptive rule asks its {@link KeyState}. Times are milliseconds of a monotonic clock. Guarded by the lock of the
  * key's partition.
  *
  * <p>A miss opens a load, which ends with a SET or when the rule's window closes. A delete makes all open loads
@@ -20,15 +20,6 @@ package dev.torc.commands.feature.shield;
  * may have been ended by somebody else, a SET without an open load is not kept after a delete either.
  */
 final class KeyLoads {
-    /** What becomes of a SET. */
-    enum Verdict {
-        KEPT,
-        /** It may end an outdated load. */
-        LATE,
-        /** It ends no load that is counted. It is a writer's, or that of an outdated load which a writer has ended. */
-        UNEXPECTED
-    }
-
     /** The open loads in two generations, so that those without a SET run out while new ones come. */
     private int earlier;
 
@@ -53,8 +44,10 @@ final class KeyLoads {
     /** Until when such a load may be outdated. */
     private long unexpectedUntilMs;
 
-    /** Forgets everything. */
+    private boolean hasTimedOut;
+
     void clear() {
+        hasTimedOut = false;
         earlier = 0;
         recent = 0;
         outdated = 0;
@@ -67,9 +60,11 @@ final class KeyLoads {
     /** Returns how many loads may be open. */
     int open(long nowMs) {
         if (nowMs > earlierUntilMs) {
+            hasTimedOut |= earlier > 0;
             earlier = 0;
         }
         if (nowMs > recentUntilMs) {
+            hasTimedOut |= recent > 0;
             recent = 0;
         }
         outdated = nowMs > outdatedUntilMs ? 0 : Math.min(outdated, earlier + recent);
@@ -102,16 +97,16 @@ final class KeyLoads {
     }
 
     /**
-     * Judges a SET. {@link #ended} follows.
+     * Returns whether a SET may be an outdated load's. {@link #ended} follows.
      *
      * @param digestOfValue matters only if {@link #isOutdated}
      */
-    Verdict judge(long digestOfValue, long nowMs) {
+    boolean isSuspect(long digestOfValue, long nowMs) {
         if (open(nowMs) == 0) {
-            return nowMs <= unexpectedUntilMs ? Verdict.UNEXPECTED : Verdict.KEPT;
+            return nowMs <= unexpectedUntilMs;
         }
         if (outdated == 0) {
-            return Verdict.KEPT;
+            return false;
         }
         if (!hasDigest || digest != digestOfValue) {
             hasDigest = true;
@@ -119,7 +114,7 @@ final class KeyLoads {
             lacking = outdated + 1;
         }
         lacking = Math.max(0, lacking - 1);
-        return lacking == 0 ? Verdict.KEPT : Verdict.LATE;
+        return lacking > 0;
     }
 
     /**
@@ -142,6 +137,13 @@ final class KeyLoads {
                 unexpectedUntilMs = Math.max(unexpectedUntilMs, outdatedUntilMs);
             }
         }
+    }
+
+    /** Returns, once, whether only a load that has timed out can explain a SET. */
+    boolean takeTimedOut(long nowMs) {
+        boolean explains = open(nowMs) == 0 && hasTimedOut;
+        hasTimedOut &= !explains;
+        return explains;
     }
 
     /** Returns whether a SET may have ended the load of another client, which is still running. */

@@ -1,7 +1,6 @@
 package dev.torc.commands.feature.shield;
 
 import dev.torc.protocol.kinds.Suggestion;
-import dev.torc.settings.ShieldRule;
 
 /**
  * What a rule has learnt of its keys' loads: how long they take, and whether waits and early refreshes pay. All event
@@ -14,15 +13,6 @@ final class LoadHistory {
 
     /** A SET that comes later than this after a miss is taken for a writer's. */
     static final int LOAD_MS_MAX = Suggestion.LEARNED_LOAD_MS_MAX;
-
-    /** One slow load raises {@link #slowestMs} at most to this time, or to twice its value. */
-    private static final int SLOW_STEP_MS = 4_000;
-
-    /** Each faster load lowers {@link #slowestMs} by this factor, so it settles near the 99th percentile. */
-    private static final float SLOWEST_DECAY = 0.995f;
-
-    /** Faster loads do not affect the window. */
-    private static final int SLOWEST_MS_MIN = ShieldRule.WITHIN_MS / 2;
 
     /** What is assumed before the first load has ended. */
     private static final float FIRST_LOAD_MS = 100;
@@ -39,23 +29,16 @@ final class LoadHistory {
     /** So many readers in a row may get an early miss that no SET follows. */
     private static final int REFRESH_CREDIT_MAX = 256;
 
-    /** An early reload that only confirms its value costs the credit of this many changes. */
-    private static final int WASTED_RELOAD = 4;
-
-    private static final int RELOAD_CREDIT_MAX = 64 * WASTED_RELOAD;
-
     /** The moving mean of the loads' times, and their mean deviation, as TCP estimates round trips. */
     private volatile float meanMs = FIRST_LOAD_MS;
 
     private volatile float deviationMs;
-    private volatile int slowestMs;
     private volatile boolean hasSample;
     private volatile boolean readsTwice;
 
     private volatile long timedAtMs;
     private volatile int waitCredit = 2 * VAIN_WAIT;
     private volatile int refreshCredit = REFRESH_CREDIT_MAX / 8;
-    private volatile int reloadCredit = RELOAD_CREDIT_MAX / 16;
 
     /** Notes the time from a miss to its SET. */
     void loaded(long ms, long nowMs) {
@@ -106,23 +89,6 @@ final class LoadHistory {
     long expectedMs(long seenMs) {
         float usual = Math.max(meanMs, (float) seenMs);
         return (long) (usual + Math.min(usual / 2, 2 * deviationMs) + SLACK_MS / 2);
-    }
-
-    /** Returns how long the slowest recent loads took, or 0 if the shortest window covers them. */
-    int slowestMs() {
-        return slowestMs;
-    }
-
-    /** Lets a load's time grow or shrink the window. Returns whether {@link #slowestMs} has changed. */
-    boolean adaptWindow(long loadMs) {
-        int before = slowestMs;
-        long next =
-                Math.clamp(loadMs, (long) (before * SLOWEST_DECAY), Math.clamp(2L * before, SLOW_STEP_MS, LOAD_MS_MAX));
-        int after = next > SLOWEST_MS_MIN ? (int) next : 0;
-        if (after != before) {
-            slowestMs = after;
-        }
-        return after != before;
     }
 
     /** Returns a time that is too short for a load. */
@@ -187,28 +153,6 @@ final class LoadHistory {
         int after = Math.clamp(before + more, 0, REFRESH_CREDIT_MAX);
         if (after != before) {
             refreshCredit = after;
-        }
-    }
-
-    // ---- early reloads of provisional values
-
-    boolean reloadsPay() {
-        return reloadCredit >= WASTED_RELOAD;
-    }
-
-    void storedAfterChange() {
-        addReloadCredit(reloadCredit < WASTED_RELOAD ? 1 : 0);
-    }
-
-    void reloaded(boolean hasChanged) {
-        addReloadCredit(hasChanged ? RELOAD_CREDIT_MAX : -WASTED_RELOAD);
-    }
-
-    private void addReloadCredit(int more) {
-        int before = reloadCredit;
-        int after = Math.clamp(before + more, 0, RELOAD_CREDIT_MAX);
-        if (after != before) {
-            reloadCredit = after;
         }
     }
 }

@@ -70,7 +70,7 @@ public final class OtherWrites implements CommandHandler {
         if (!ProvisionalExpiry.isProtected(record)) {
             shield.shield.report(rule, Counter.UNPROTECTED_WRITES);
         } else if (shield.find(call.db(), key.hash()) instanceof ShieldedKey known
-                && known.value.wasMissed(rule, shield.shield.nowMs())) {
+                && known.wasMissed(shield.shield.nowMs())) {
             ProvisionalExpiry.enforce(call, key);
         }
     }

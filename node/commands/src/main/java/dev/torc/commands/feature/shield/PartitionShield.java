@@ -47,6 +47,9 @@ final class PartitionShield implements DeleteListener {
 
     private final RecentChanges changes;
 
+    /** The {@link KeyState#summary} of each forgotten key whose next miss is a verification. */
+    private final RecentChanges unverified;
+
     /** @param partitions how many the server has, a power of two */
     PartitionShield(Shield shield, int partitions) {
         int size = Math.max(KEYS_MAX / partitions, WAYS);
@@ -58,6 +61,7 @@ final class PartitionShield implements DeleteListener {
         this.heldOff = new HashedTimes(size);
         this.probed = new HashedTimes(size);
         this.changes = new RecentChanges(partitions);
+        this.unverified = new RecentChanges(partitions);
     }
 
     /** Returns null while the server has no rule. */
@@ -83,7 +87,8 @@ final class PartitionShield implements DeleteListener {
     }
 
     /** Returns a key, which is added if it is not known. */
-    ShieldedKey open(int db, long hash, ActiveRule rule, long nowMs) {
+    ShieldedKey open(int db, Key name, ActiveRule rule, long nowMs) {
+        long hash = name.hash();
         ShieldedKey key = find(db, hash);
         if (key == null) {
             int place = placeFor(hash, nowMs);
@@ -95,10 +100,30 @@ final class PartitionShield implements DeleteListener {
                 forget(key, nowMs);
             }
             hashes[place] = hash;
-            key.reset(db, hash);
+            key.reset(db, hash, unverified.take(db, hash));
+            key.groupChangedMs = key.state.hasValue() ? Math.max(1, nowMs - rule.windowMs()) : 0;
         }
         key.rule = rule;
         key.usedMs = nowMs;
+        long changedMs = key.groupChangedMs == 0 ? 0 : shield.groupChanges.lastMs(db, name, key.groupChangedMs, true);
+        key.groupChangedMs = 0;
+        if (changedMs != 0) {
+            key.invalidated(changedMs);
+        }
+        return key;
+    }
+
+    /** Returns a key whose state knows of any open window, or null if the key is neither known nor in a window. */
+    @Nullable ShieldedKey findForStore(int db, Key name, ActiveRule rule, long nowMs) {
+        ShieldedKey key = find(db, name.hash());
+        long endMs = Math.max(
+                windowEndMs(db, name, rule, key != null && key.wasMissed(nowMs), nowMs),
+                uncountedRaceUntilMs(name.hash(), nowMs));
+        if (key == null && endMs == 0) {
+            return null;
+        }
+        key = open(db, name, rule, nowMs);
+        key.state.windowEndsAt(endMs);
         return key;
     }
 
@@ -127,8 +152,9 @@ final class PartitionShield implements DeleteListener {
     }
 
     private void forget(ShieldedKey key, long nowMs) {
-        if (key.value.closesMs() > nowMs) {
-            changes.add(key.db, key.hash, Math.max(1, key.value.closesMs() - key.rule.windowMs()));
+        long summary = key.state.summary(nowMs);
+        if (summary != 0) {
+            unverified.add(key.db, key.hash, summary);
         }
         long openUntilMs = key.loads.openUntilMs(nowMs);
 
@@ -213,7 +239,7 @@ final class PartitionShield implements DeleteListener {
     // ---- changes
 
     /** Opens a key's window. */
-    void changed(int db, long hash, ActiveRule rule, long nowMs) {
+    private void changed(int db, long hash, ActiveRule rule, long nowMs) {
         long displacedMs = changes.add(db, hash, nowMs);
         if (displacedMs != 0 && nowMs - displacedMs <= rule.windowMs()) {
             rule.count(ActiveRule.Counter.FORGOTTEN_KEYS);
@@ -279,6 +305,8 @@ final class PartitionShield implements DeleteListener {
         ShieldedKey key = find(db, hash);
         if (key != null) {
             key.deleted(nowMs);
+        } else {
+            unverified.take(db, hash);
         }
         changed(db, hash, rule, nowMs);
         boolean isUncounted = hasUncountedLoads(hash, nowMs);
@@ -288,9 +316,7 @@ final class PartitionShield implements DeleteListener {
         if (isUncounted || rule.rule().isStrict()) {
             return nowMs + rule.windowMs();
         }
-        return key == null || key.value.missedMs() == 0
-                ? 0
-                : Math.max(key.loads.lastUntilMs(), key.value.missedMs() + rule.windowMs());
+        return key == null || key.missedMs == 0 ? 0 : Math.max(key.loads.lastUntilMs(), key.missedMs + rule.windowMs());
     }
 
     /** The keys' names are not kept, so all loads of a rule are outdated if the pattern may match any of its keys. */
@@ -334,7 +360,8 @@ final class PartitionShield implements DeleteListener {
         heldOff.raiseTo(miscounted, nowMs);
         for (ShieldedKey key : keys) {
             if (key != null && group.includesSlot(key.db, key.hash) && group.mayInclude(key.rule)) {
-                key.deleted(nowMs);
+                key.loads.deleted(nowMs);
+                key.groupChangedMs = key.groupChangedMs == 0 ? nowMs : key.groupChangedMs;
                 untilMs = Math.max(untilMs, key.loads.lastUntilMs());
             }
         }

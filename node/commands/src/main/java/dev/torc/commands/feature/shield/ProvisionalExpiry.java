@@ -1,99 +1,124 @@
 package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.Call;
-import dev.torc.settings.ShieldRule;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.JsonType;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Makes values provisional by shortening their TTL. Replicas, restarts and slot migrations carry a TTL anyway, so they
- * need to know nothing of this. Commands call it with the key's partition locked.
+ * Writes a value's deadline into its entry as the real expiry time, and the client's into a {@link ProvisionalMark}.
+ * Whatever loses the mark therefore still expires the value in time. Commands call it with the key's partition locked.
  */
 public final class ProvisionalExpiry {
+    private static final StateKey<Call, ProvisionalExpiry> KEY = new StateKey<>(_ -> new ProvisionalExpiry());
+
+    /** Stands for no TTL. It fits into {@link RecentChanges}. */
+    private static final long ENDLESS_MS = 1L << 42;
+
+    private final Extension draft = new Extension();
+    private final NativeBuffer draftBytes = NativeBuffer.permanent(Extension.BYTES_MAX);
+
     private ProvisionalExpiry() {}
 
-    /** Returns the expiry time for a string or JSON document that a client stores. */
-    public static long ofNewValue(Call call, Key key, long expireAtMs) {
-        PartitionShield shield = PartitionShield.of(call.partition(key));
-        ActiveRule rule = shield == null ? null : shield.ruleOf(key);
-        return shield == null || rule == null ? expireAtMs : limit(call, shield, key, rule, expireAtMs);
-    }
-
-    /** Sets or removes a key's TTL for a client, but never makes a provisional value final. Returns the record. */
-    public static long set(Call call, Key key, long record, long expireAtMs) {
+    /** Stores a client's string or JSON document, like {@link Partition#setExtended}. */
+    public static void store(Call call, Key key, int type, long value, int length, long expireAtMs, long extension) {
         Partition partition = call.partition(key);
-        PartitionShield shield = PartitionShield.of(partition);
-        ActiveRule rule =
-                shield == null || !isProtected(record) || !Record.hasExpiry(record) ? null : shield.ruleOf(key);
-        if (shield == null || rule == null) {
-            return partition.setExpiry(call.db(), key, record, expireAtMs);
+        long realMs = limit(call, key, 0, extension, expireAtMs, true);
+        long marked = marked(call, extension, expireAtMs, realMs);
+        if (marked == 0) {
+            partition.set(call.db(), key, type, 0, value, length, realMs, call.nowMs());
+        } else {
+            partition.setExtended(call.db(), key, type, 0, value, length, realMs, marked, call.nowMs());
         }
-        long presentMs = Record.expireAtMs(record, Record.layout(record));
-        // A server that has just taken the key over can tell a provisional value only by its short TTL.
-        boolean mayBeInherited = shield.mayHaveInheritedLoads(call.db(), key.hash(), rule, shield.shield.nowMs())
-                && presentMs - call.nowMs() <= rule.windowMs() + rule.history.longestMs();
-        return partition.setExpiry(
-                call.db(),
-                key,
-                record,
-                limit(call, shield, key, rule, mayBeInherited ? earlier(expireAtMs, presentMs) : expireAtMs));
     }
 
-    /** Shortens the TTL of a value that is already stored, if it is provisional. */
+    /** Sets or removes a key's TTL for a client, without extending its deadline. Returns the record. */
+    public static long set(Call call, Key key, long record, long expireAtMs) {
+        long realMs = isProtected(record) && Record.hasExpiry(record)
+                ? limit(call, key, record, Record.extension(record), expireAtMs, false)
+                : expireAtMs;
+        return expire(call, key, record, expireAtMs, realMs);
+    }
+
+    /** Gives a value that was just stored or tagged its deadline, if it needs one. */
     public static void enforce(Call call, Key key) {
-        long limitMs = ofNewValue(call, key, Record.NEVER);
-        long record = limitMs == Record.NEVER ? 0 : call.findMetadata(key, Access.PEEK);
-        if (record != 0
-                && isProtected(record)
-                && earlier(Record.expireAtMs(record, Record.layout(record)), limitMs) == limitMs) {
-            call.partition(key).setExpiry(call.db(), key, record, limitMs);
+        long record = PartitionShield.of(call.partition(key)) == null ? 0 : call.findMetadata(key, Access.PEEK);
+        if (record != 0 && isProtected(record)) {
+            long clientMs = ProvisionalMark.clientExpireAtMs(record);
+            long realMs = limit(call, key, record, Record.extension(record), clientMs, true);
+            if (realMs != clientMs && realMs != Record.expireAtMs(record)) {
+                expire(call, key, record, clientMs, realMs);
+            }
         }
+    }
+
+    private static long expire(Call call, Key key, long record, long clientMs, long realMs) {
+        Partition partition = call.partition(key);
+        long changed = partition.setExpiry(call.db(), key, record, realMs);
+        long extension = Record.extension(changed);
+        long marked = marked(call, extension, clientMs, realMs);
+        return marked == extension ? changed : partition.extensions().number(call.db(), key, changed, marked);
+    }
+
+    /** Returns an extension with the right mark. The mark replaces a FRESH time that the value will not live to see. */
+    private static long marked(Call call, long extension, long clientMs, long realMs) {
+        boolean needsMark = clientMs != realMs
+                && Extension.freshUntil(extension) >= realMs
+                && OlderServers.of(call.server()).limit().level() >= FormatLevel.PROVISIONAL_MARKS;
+        if (!needsMark && !ProvisionalMark.isIn(extension)) {
+            return extension;
+        }
+        ProvisionalExpiry own = call.states().get(KEY);
+        Extension draft = own.draft.read(extension).withoutProvisionalMark();
+        return (needsMark ? draft.provisionalMark(clientMs, realMs) : draft).write(own.draftBytes.address());
     }
 
     static boolean isProtected(long record) {
         return Record.type(record) == Record.STRING || Record.type(record) == JsonType.TYPE.number();
     }
 
-    private static long limit(Call call, PartitionShield shield, Key key, ActiveRule rule, long expireAtMs) {
+    static long ttlMs(Call call, long expireAtMs) {
+        return expireAtMs == Record.NEVER ? ENDLESS_MS : Math.min(expireAtMs - call.nowMs(), ENDLESS_MS);
+    }
+
+    /** Returns the real expiry time for a client's. The record is 0 if the value is yet to be stored. */
+    private static long limit(Call call, Key key, long record, long extension, long expireAtMs, boolean isNew) {
+        PartitionShield shield = PartitionShield.of(call.partition(key));
+        ActiveRule rule = shield == null ? null : shield.ruleOf(key);
+        if (shield == null || rule == null) {
+            return expireAtMs;
+        }
         long nowMs = shield.shield.nowMs();
-        ShieldedKey known = shield.find(call.db(), key.hash());
-        long endMs = Math.max(
-                windowEndMs(call, shield, key, rule, known, nowMs), known == null ? 0 : known.value.expiresMs());
-        return endMs < nowMs ? expireAtMs : earlier(expireAtMs, call.nowMs() + Math.max(1, endMs - nowMs));
-    }
-
-    private static long earlier(long expireAtMs, long limitMs) {
-        return expireAtMs == Record.NEVER ? limitMs : Math.min(expireAtMs, limitMs);
-    }
-
-    /** Returns until when a key's values are provisional because it has changed, or may have. The time may be past. */
-    static long windowEndMs(
-            Call call, PartitionShield shield, Key key, ActiveRule rule, @Nullable ShieldedKey known, long nowMs) {
-        boolean isLoad = known != null && known.value.wasMissed(rule, nowMs);
-        long endMs = Math.max(
-                shield.windowEndMs(call.db(), key, rule, isLoad, nowMs),
-                shield.uncountedRaceUntilMs(key.hash(), nowMs));
-        if (isLoad && shield.mayHaveInheritedLoads(call.db(), key.hash(), rule, nowMs)) {
-            // The previous owner has passed on only the changes that overtook a load.
-            return Math.max(
-                    endMs, shield.takenOverMs(call.db(), key.hash()) + Math.min(rule.windowMs(), ShieldRule.WITHIN_MS));
+        long ttlMs = ttlMs(call, expireAtMs);
+        ShieldedKey known = shield.findForStore(call.db(), key, rule, nowMs);
+        boolean endsGuess = known != null && known.state.isUnverified() && ttlMs <= KeyState.SHORT_TTL_MS;
+        long endMs = 0;
+        if (known != null && !isNew && known.state.isLoading()) {
+            endMs = shield.windowEndMs(call.db(), key, rule, true, nowMs);
+        } else if (known != null) {
+            boolean allowsGuess = Extension.freshUntil(extension) == Extension.ALWAYS;
+            endMs = known.state.stored(rule, ttlMs, allowsGuess, known.graceMs(), nowMs);
         }
-        return endMs;
-    }
-
-    /** Returns until when a value with these tags is provisional, or 0. */
-    static long windowEndMs(Call call, PartitionShield shield, Key key, ActiveRule rule, Extension tags, long nowMs) {
-        int windowMs = rule.windowMs();
-        long ageMs = call.keyspace().invalidations().ageMs(tags, windowMs);
-        if (shield.mayHaveInheritedLoads(call.db(), key.hash(), rule, nowMs)
-                && shield.shield.outdatedLoads().mayLackTags(nowMs)) {
-            ageMs = Math.min(ageMs, nowMs - shield.takenOverMs(call.db(), key.hash()));
+        if (endMs != 0 && record == 0) {
+            rule.count(ActiveRule.Counter.PROVISIONAL_SETS);
         }
-        return ageMs <= windowMs ? nowMs - ageMs + windowMs : 0;
+        long leftMs = endMs == 0 ? ENDLESS_MS : Math.max(1, endMs - nowMs);
+        if (record != 0 && !endsGuess) {
+            long presentMs = ttlMs(call, Record.expireAtMs(record));
+            // Without a mark, only its short TTL gives away a value that is being verified or has changed owners.
+            boolean mayLackMark = presentMs <= rule.windowMs() + rule.history.longestMs()
+                    && (shield.mayHaveInheritedLoads(call.db(), key.hash(), rule, nowMs)
+                            || known != null && known.isRefreshing(record) && known.state.isForced());
+            leftMs = mayLackMark || ProvisionalMark.isOn(record) ? Math.min(leftMs, presentMs) : leftMs;
+        }
+        return leftMs < ttlMs ? call.nowMs() + leftMs : expireAtMs;
     }
 }

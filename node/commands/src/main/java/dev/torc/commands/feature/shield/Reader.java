@@ -101,9 +101,9 @@ public final class Reader {
 
     /** Postpones the running request. */
     void await(ShieldedKey key, long atMostUntilMs, long nowMs, LongSupplier nanoTime) {
-        long forMs = Math.min(key.expectedUntilMs(), atMostUntilMs) - nowMs;
+        long forMs = Math.min(key.readers.dueMs(), atMostUntilMs) - nowMs;
         hash = key.hash;
         giveUpMs = atMostUntilMs;
-        key.addReader(client).timeout(Math.max(1, forMs), nanoTime).wakeOnInput(() -> isShared = true);
+        key.readers.add(client).timeout(Math.max(1, forMs), nanoTime).wakeOnInput(() -> isShared = true);
     }
 }

@@ -57,6 +57,20 @@ final class RecentChanges {
         return words[bucket];
     }
 
+    /** Removes a key's own entry, and returns its time or 0. */
+    long take(int db, long hash) {
+        long id = idOf(db, hash);
+        int bucket = bucketOf(id);
+        for (int i = bucket + 1; i < bucket + BUCKET && words.length > 0; i++) {
+            if (holds(i, id)) {
+                long atMs = timeAt(i);
+                words[i] = 0;
+                return atMs;
+            }
+        }
+        return 0;
+    }
+
     /** The multiplication fills the upper bits, which are the same for all keys of a partition. */
     private static long idOf(int db, long hash) {
         return (hash + db) * 0x9E3779B97F4A7C15L;

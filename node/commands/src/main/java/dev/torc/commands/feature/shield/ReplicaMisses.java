@@ -107,13 +107,13 @@ public final class ReplicaMisses {
     private static void open(Call call, PartitionShield shield, Key key, ActiveRule rule, boolean isEarly) {
         long record = call.findMetadata(key, Access.PEEK); // reports an invalidated tag before the load opens
         long nowMs = shield.shield.nowMs();
-        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        ShieldedKey known = shield.open(call.db(), key, rule, nowMs);
         known.isRefreshing = record != 0 && (isEarly || known.isRefreshing(record));
         if (isEarly && record != 0) {
             known.expireAtMs = Record.expireAtMs(record, Record.layout(record));
             rule.history.refreshBegun();
         }
-        known.missed(0, false, call.keyspace().invalidations().last(), nowMs);
+        known.missed(0, call.keyspace().invalidations().last(), nowMs);
         opened(call, key, known);
     }
 

@@ -107,8 +107,8 @@ public final class Shield {
         rules.all().forEach(active -> unwanted.put(active.rule().pattern(), active));
         List<ActiveRule> next = new ArrayList<>();
         for (ShieldRule rule : wanted.values()) {
-            ActiveRule active =
-                    Objects.requireNonNullElseGet(unwanted.remove(rule.pattern()), () -> new ActiveRule(rule));
+            ActiveRule active = Objects.requireNonNullElseGet(
+                    unwanted.remove(rule.pattern()), () -> new ActiveRule(rule, this::nowMs));
             active.rule(
                     rule,
                     stored.contains(rule) ? Source.STORED : own.contains(rule) ? Source.SETTING : Source.OTHER_NODE);
@@ -144,18 +144,14 @@ public final class Shield {
     }
 
     /** Notes how long a load has taken, also if that exceeds the window. */
-    void timedLoad(ActiveRule rule, long ms) {
-        int beforeMs = rule.windowMs();
-        if (ms > beforeMs) {
+    void timedLoad(ActiveRule rule, long ms, long nowMs) {
+        if (ms > rule.windowMs()) {
             report(rule, Counter.SLOW_LOADS);
+        } else {
+            rule.history.loaded(ms, nowMs);
         }
-        if (rule.isAdaptive() && rule.history.adaptWindow(ms)) {
-            // A window shrinks a little with each fast load. The upper bound follows in whole seconds, to spare the
-            // lock.
-            int afterMs = rule.windowMs();
-            if (afterMs > beforeMs || Math.ceilDiv(afterMs, 1000) < Math.ceilDiv(beforeMs, 1000)) {
-                measureWindows();
-            }
+        if (rule.isAdaptive() && rule.window.add(ms, nowMs)) {
+            measureWindows();
         }
     }
 

@@ -1,20 +1,22 @@
 package dev.torc.commands.feature.shield;
 
-import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.Wait;
-import dev.torc.commands.call.client.WaitList;
 import dev.torc.store.Record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the shield remembers of a key that is being loaded or is about to expire. {@link #loads} and {@link #budget}
- * decide what is kept, and {@link #value} for how long. The other fields only decide who waits and who refreshes, so a
- * mistake in them costs a load or a wait, never an old value. Guarded by the lock of the key's partition.
+ * What the shield remembers of a key that is being loaded or is about to expire. It times the key's loads, and passes
+ * each event to {@link #loads}, {@link #state} and {@link #readers}. Guarded by the lock of the key's partition.
  */
 final class ShieldedKey {
+    /** This many readers in one round make a key hot. Two misses may be one client's. */
+    private static final int CROWD = 3;
+
+    /** The saved loads that justify an early reload. */
+    private static final int SAVED_PER_RELOAD = 8;
+
     final KeyLoads loads = new KeyLoads();
-    final DropBudget budget = new DropBudget();
-    final ProvisionalValue value = new ProvisionalValue();
+    final KeyState state = new KeyState();
+    final WaitingReaders readers = new WaitingReaders();
 
     int db;
     long hash;
@@ -26,39 +28,33 @@ final class ShieldedKey {
     /** The number of the last invalidation of tags before the open loads began. */
     long invalidation;
 
-    /** The client that missed last; 0 if others share its connection. */
-    long loader;
+    /** When a pattern or flush may have invalidated the key, which only its name can confirm; or 0. */
+    long groupChangedMs;
 
-    /** How many loads are probably under way. A miss that no SET follows soon is not among them. */
-    private int underWay;
+    /** The first and last miss of the present round, including those of EXISTS; 0 before any. */
+    long beganMs;
 
-    private long lastMissMs;
+    long missedMs;
 
-    /** Whether the last miss was an early one. A client that reads twice starts no load after that. */
-    private boolean wasEarly;
+    /** Whether EXISTS began the round. Its readers may all be loading already, so they do not show that waits pay. */
+    boolean beganWithProbe;
 
-    /** When the first of the open loads began; 0 if its time would say nothing about other loads. */
-    private long beganMs;
+    /** False if the round began after a drop, when a client may only have been reading its value back. */
+    private boolean isTimed;
 
-    /** Whether waiting has not helped since a value was last kept. The row may not exist. */
-    private boolean isFruitless;
+    /** The last miss before the last invalidation. */
+    private long overtakenMs;
 
-    private int dropsInARow;
+    /** How many readers of the round have missed, and how many have waited or kept hitting instead. */
+    private int misses;
 
-    /** Whether the loader has confirmed its miss with a second read. */
-    private boolean hasReadTwice;
+    private int saved;
 
-    /** Whether readers were woken so that one of them loads, and none has begun yet. */
-    private boolean isHandingOver;
+    /** When the round's first SET came. */
+    private long loadedMs;
 
-    /** The client whose value was dropped, until the next miss; otherwise 0. */
-    private long dropped;
-
-    /** When a value was dropped while no reader waited, until the next miss; otherwise 0. */
-    private long droppedMs;
-
-    /** Whether a proxy has been told to ask again, and no reader has been woken since. */
-    private boolean hasReadersAtProxy;
+    /** The digest of the last value that was kept. */
+    long digest;
 
     /** The expiry time of the value that is to be refreshed, and when that begins, in Unix milliseconds. */
     long expireAtMs;
@@ -68,208 +64,166 @@ final class ShieldedKey {
     /** Whether a reader was told that the present value is missing. */
     boolean isRefreshing;
 
-    private @Nullable WaitList waiting;
-
     ShieldedKey(ActiveRule rule) {
         this.rule = rule;
     }
 
-    /** Makes this object stand for another key. */
-    void reset(int itsDb, long itsHash) {
-        wakeReaders();
+    /** Makes this object stand for another key, of which a {@link KeyState#summary} may be left. */
+    void reset(int itsDb, long itsHash, long summary) {
+        readers.release();
         loads.clear();
-        budget.clear();
-        value.clear();
+        state.reset(summary);
         db = itsDb;
         hash = itsHash;
-        underWay = 0;
-        beganMs = 0;
-        isFruitless = false;
-        dropsInARow = 0;
-        hasReadTwice = false;
-        dropped = 0;
-        droppedMs = 0;
-        isHandingOver = false;
+        missedMs = 0;
+        overtakenMs = 0;
+        misses = 0;
+        saved = 0;
         expireAtMs = 0;
         isRefreshing = false;
     }
 
-    /**
-     * Opens a load. A client whose value was just dropped may only be reading it back, as Django's {@code get_or_set}
-     * does. Its miss is counted, but nobody waits for it, and its time teaches nothing. Behind a proxy, only the timing
-     * tells that client from others.
-     */
-    void missed(long client, boolean isProxy, long lastInvalidation, long nowMs) {
-        boolean isFirst = loads.open(nowMs) == 0;
-        if (isFirst || rule.isAdaptive() && value.hasSetSinceMiss()) {
-
+    /** Opens a load. */
+    void missed(long client, long lastInvalidation, long nowMs) {
+        if (loads.open(nowMs) == 0 || rule.isAdaptive() && !state.isLoading()) {
             invalidation = lastInvalidation;
         }
-        boolean isReadBack = isProxy
-                ? droppedMs != 0 && nowMs - droppedMs <= rule.history.usualMs()
-                : client != 0 && client == dropped;
-        if (!isReadBack) {
-            if (isFirst || wasEarly || beganMs == 0 && !isUnderWay(nowMs)) {
-                beganMs = nowMs;
-            }
-            boolean isRepeat = isRepeatedRead(client, nowMs);
-            hasReadTwice = isRepeat || hasReadTwice && isUnderWay(nowMs);
-            underWay = isUnderWay(nowMs) ? underWay + (isRepeat ? 0 : 1) : 1;
-            lastMissMs = nowMs;
-        }
-        wasEarly = isRefreshing;
-        budget.missed(rule, isRefreshing, nowMs);
-        value.missed(rule, nowMs);
-        dropped = 0;
-        droppedMs = 0;
-        isHandingOver = false;
-        loader = client;
+        foundMissing(false, nowMs);
+        misses = Math.min(misses + 1, Short.MAX_VALUE);
+        readers.missed(client, nowMs - loadedMs <= rule.history.usualMs(), rule, nowMs);
         loads.missed(nowMs + rule.windowMs(), nowMs);
-        rule.history.missed();
+        if (!beganWithProbe || misses == 1) {
+            rule.history.missed();
+        }
         rule.count(ActiveRule.Counter.LOADS);
     }
 
-    /** Notes that a client has found the key missing without reading it. That opens no load, but one may follow. */
-    void probedInVain(long nowMs) {
-        value.missed(rule, nowMs);
-        budget.probedInVain(rule.history, nowMs);
+    /** Begins or continues a round. EXISTS does only this, because a load need not follow it. */
+    void foundMissing(boolean isProbe, long nowMs) {
+        if (!state.isLoading() || nowMs - missedMs >= rule.history.longestMs()) {
+            beganMs = nowMs;
+            beganWithProbe = isProbe;
+            isTimed = !state.isDropped();
+            misses = 0;
+            saved = isRefreshing ? CROWD : readers.hasBeenWoken() ? saved : 0;
+        }
+        missedMs = nowMs;
+        state.missed(nowMs + rule.history.expectedMs(0), nowMs);
+    }
+
+    void readerWaits() {
+        saved = Math.min(saved + 1, SAVED_PER_RELOAD);
     }
 
     void deleted(long nowMs) {
         loads.deleted(nowMs);
-        budget.changed(rule.history);
+        invalidated(nowMs);
+    }
+
+    void invalidated(long atMs) {
+        state.invalidated(atMs);
+        overtakenMs = missedMs;
         isRefreshing = false;
     }
 
     /** Ends a load whose client has sent its value. */
-    void ended(long client, boolean isKept, long nowMs) {
-        learnWhetherClientsReadTwice(nowMs);
-        value.loadEnded();
-        budget.ended(isKept, rule.history, nowMs);
-        if (isKept && value.hasSetSinceMiss() && loads.open(nowMs) > 0) {
-            value.concurrentLoadEnded();
+    void ended(long client, @Nullable Reader sender, boolean isKept, Shield shield, long nowMs) {
+        int open = loads.open(nowMs);
+        if (state.isLoading() && (isKept || !isReloading(nowMs))) {
+            learn(sender, shield, nowMs);
         }
-        if (beganMs != 0 && nowMs - beganMs <= rule.windowMs()) {
-            long ms = nowMs - beganMs;
-            if (ms <= rule.history.longestMs() && underWay > 2 && !isFruitless) {
-                rule.history.waitsSaved(underWay - 2); // two misses may be one client's, which asks again under a lock
-            }
-            rule.history.loaded(ms, nowMs);
+        if (open == 1) {
+            rule.history.readsTwice(false); // every miss has had its SET
         }
-        loads.ended(client != 0 && client == loader, nowMs);
-        beganMs = 0;
-        dropped = isKept ? 0 : client;
-        underWay = isUnderWay(nowMs) ? underWay - 1 : 0;
+        if (open > 0 || state.isForced() && wasMissed(nowMs) || state.isLoading()) {
+            state.loadEnded(nowMs);
+        }
+        loads.ended(readers.isLoader(client), nowMs);
         if (isKept) {
             isRefreshing = false;
-            dropsInARow = 0;
-            isFruitless = false;
-        } else if (underWay == 0 && loads.isOutdated(nowMs) && !rule.isAdaptive()) {
-            isFruitless |= ++dropsInARow > 1; // the values differ each time, so only time ends the outdated loads
-        }
-        isHandingOver = !isKept && underWay == 0 && (waiting != null || hasReadersAtProxy);
-        droppedMs = isKept || isHandingOver ? 0 : nowMs;
-        if (isHandingOver) {
-            lastMissMs = nowMs;
-        }
-        if (isKept || underWay == 0) {
-            wakeReaders();
+            readers.release();
+        } else if (open <= 1 || readers.isLoader(client) || !isTooSoonAfter(missedMs, nowMs)) {
+            // If the values differ each time, only time ends the outdated loads of a rule with options.
+            readers.dropped(client, !rule.isAdaptive() && state.isForced() && loads.isOutdated(nowMs), rule, nowMs);
         }
     }
 
-    /** Many libraries take a lock after a miss and read again. That read must not wait for its own load. */
-    private boolean isRepeatedRead(long client, long nowMs) {
-        // Assumed until the first load has ended: a loader that waits for itself stalls all readers, which then
-        // stampede.
-        boolean readsTwice = rule.history.readsTwice() || client != 0 && !rule.history.hasSample();
-        return readsTwice && client == loader && !hasReadTwice && isUnderWay(nowMs);
+    /**
+     * Learns from a round's first SET, unless its sender's wait has held it up, which would teach ever longer waits.
+     */
+    private void learn(@Nullable Reader sender, Shield shield, long nowMs) {
+        LoadHistory history = rule.history;
+        long ms = nowMs - beganMs;
+        loadedMs = nowMs;
+        boolean isOverdue = readers.isFruitless() || ms >= history.longestMs();
+        if (!isTimed
+                || ms > (isRefreshing ? rule.windowMs() : LoadHistory.LOAD_MS_MAX) // a reader may ignore an early miss
+                || isOverdue && sender != null && sender.hasHeldUpSet(hash, history.tooShortMs(), nowMs)) {
+            return;
+        }
+        if (!isOverdue && !beganWithProbe && misses >= CROWD) {
+            history.waitsSaved(misses - CROWD + 1);
+        }
+        if (readers.suggestsSecondRead() || misses == 1) {
+            history.readsTwice(readers.suggestsSecondRead());
+        }
+        shield.timedLoad(rule, ms, nowMs);
     }
 
-    /** Called for a SET. Clients read twice if it follows a second read, or a wait that has timed out. */
-    private void learnWhetherClientsReadTwice(long nowMs) {
-        if (beganMs != 0 && (isFruitless || hasReadTwice)) {
-            rule.history.readsTwice(true);
-        } else if (hasReadTwice ? underWay == 0 && nowMs < expectedUntilMs() : beganMs != 0 && underWay == 1) {
-            rule.history.readsTwice(false); // both reads have loaded, or there was only one
+    /** Returns whether a rule without options drops a suspect SET. */
+    boolean drops(boolean mayDiffer, long nowMs) {
+        if (readers.hasAny() && isHot()) {
+            state.crowdWaits();
         }
+        return state.drops(isReloading(nowMs), mayDiffer && loads.open(nowMs) <= 1 && !isHot());
     }
 
-    /** Looks at the sender of a SET. If its wait has held that up, the load's time would teach ever longer waits. */
-    void checkForHoldUp(@Nullable Reader sender, long nowMs) {
-        long longestMs = rule.history.longestMs();
-        if (sender != null
-                && beganMs != 0
-                && (isFruitless || nowMs - beganMs >= longestMs)
-                && sender.hasHeldUpSet(hash, rule.history.tooShortMs(), nowMs)) {
-            beganMs = 0;
-        }
+    /** Returns whether a SET now would be an overtaken load's, while a later load is under way. */
+    boolean isReloading(long nowMs) {
+        return state.isLoading()
+                && !state.isOvertaken()
+                && isTooSoonAfter(beganMs, nowMs)
+                && nowMs <= overtakenMs + rule.history.expectedMs(0);
+    }
+
+    private boolean isTooSoonAfter(long missMs, long nowMs) {
+        return nowMs - missMs < rule.history.usualMs() * 3 / 4;
+    }
+
+    /** Returns whether a SET may be that of an overtaken load which is too slow to be counted any more. */
+    boolean takeOverdueLoad(long nowMs) {
+        return loads.takeTimedOut(nowMs) && overtakenMs != 0 && nowMs - overtakenMs <= LoadHistory.LOAD_MS_MAX;
+    }
+
+    boolean wasMissed(long nowMs) {
+        return missedMs != 0 && nowMs - missedMs <= rule.windowMs();
+    }
+
+    private boolean isHot() {
+        return misses + saved >= CROWD;
+    }
+
+    /** Returns how long a verification takes if other readers should keep hitting meanwhile, or else 0. */
+    long graceMs() {
+        return isHot() && rule.history.leadMs() > 0
+                ? rule.history.expectedMs(isTimed ? Math.min(loadedMs - beganMs, rule.windowMs()) : 0)
+                : 0;
+    }
+
+    /** Returns whether to run one of the later loads with which a stampede would have picked up a late commit. */
+    boolean isWorthReloading(long nowMs) {
+        return saved >= SAVED_PER_RELOAD && state.canReload() && nowMs - loadedMs >= rule.history.tooShortMs();
     }
 
     /** Returns whether this object can stand for another key without any loss. */
     boolean isIdle(long nowMs) {
         return nowMs - usedMs > rule.windowMs()
-                && nowMs - value.expiresMs() > rule.windowMs()
-                && !budget.expectsSet(nowMs);
+                && state.isQuiet(nowMs)
+                && (overtakenMs == 0 || nowMs - overtakenMs > LoadHistory.LOAD_MS_MAX);
     }
 
     /** Returns whether a reader was told that this record's value is missing. */
     boolean isRefreshing(long record) {
-        return isRefreshing && expireAtMs == Record.expireAtMs(record, Record.layout(record));
-    }
-
-    // ---- readers that wait
-
-    /** Returns whether a SET is expected soon. */
-    boolean isUnderWay(long nowMs) {
-        return underWay > 0 && nowMs < expectedUntilMs();
-    }
-
-    /** Returns whether a SET was expected, and has not come. */
-    boolean isOverdue(long nowMs) {
-        return underWay > 0 && !isUnderWay(nowMs);
-    }
-
-    long expectedUntilMs() {
-        return lastMissMs + Math.min(rule.history.longestMs(), rule.windowMs());
-    }
-
-    /**
-     * After a dropped value, the next load belongs to a reader that has waited. A newcomer may only be reading that
-     * value back, and its miss would count as a load that never ends.
-     */
-    boolean isWorthWaiting(long client, boolean hasWaited, long nowMs) {
-        boolean isAboutToBegin = isHandingOver && !hasWaited && nowMs < expectedUntilMs();
-        return (isUnderWay(nowMs) || isAboutToBegin)
-                && !isFruitless
-                && rule.history.waitsPay()
-                && (hasWaited || !isRepeatedRead(client, nowMs));
-    }
-
-    /** Postpones a reader until the load ends. */
-    Wait<?> addReader(Client client) {
-        waiting = waiting != null ? waiting : new WaitList();
-        return waiting.add(client);
-    }
-
-    void addReaderAtProxy() {
-        hasReadersAtProxy = true;
-    }
-
-    /** Notes that the SET for which a reader has waited did not come in time. */
-    void waitedInVain() {
-        if (!isFruitless) {
-            isFruitless = true;
-            beganMs = 0; // the waiting reader may have been the loader
-            rule.history.waitedInVain();
-        }
-        wakeReaders();
-    }
-
-    private void wakeReaders() {
-        hasReadersAtProxy = false;
-        if (waiting != null) {
-            waiting.release();
-            waiting = null;
-        }
+        return isRefreshing && expireAtMs == Record.expireAtMs(record);
     }
 }

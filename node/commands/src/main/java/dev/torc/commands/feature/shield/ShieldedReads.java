@@ -12,6 +12,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.settings.ShieldRule;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import java.nio.charset.StandardCharsets;
@@ -94,15 +95,24 @@ public final class ShieldedReads {
         }
         long nowMs = shield.shield.nowMs();
         if (record == 0) {
-            shield.open(call.db(), key.hash(), rule, nowMs).probedInVain(nowMs);
+            shield.open(call.db(), key, rule, nowMs).foundMissing(true, nowMs);
             return 0;
         }
         ShieldedKey known = shield.find(call.db(), key.hash());
-        if (known != null && known.isRefreshing(record) && known.isUnderWay(nowMs) && allowsEarlyMiss(call)) {
+        if (known != null && known.isRefreshing(record) && known.readers.isUnderWay(nowMs) && allowsEarlyMiss(call)) {
             return 0;
         }
         shield.probed.raise(key.hash(), nowMs + ShieldRule.WITHIN_MS, nowMs);
         return record;
+    }
+
+    /** Returns the expiry time that a client sees. Tools that copy or cache a value need its deadline. */
+    public static long expireAtMs(Call call, long record) {
+        return ProvisionalMark.isOn(record)
+                        && !onlyObserves(call.client())
+                        && Reader.proxyReads(call.client()) != ProxyReads.EXACT
+                ? ProvisionalMark.clientExpireAtMs(record)
+                : Record.expireAtMs(record);
     }
 
     /** A proxy asks for the TTL of the hot keys that it tracks, precisely so that they can be refreshed early. */
@@ -125,11 +135,9 @@ public final class ShieldedReads {
         }
         if (hasWaited) {
             rule.count(Counter.SAVED_LOADS);
-            rule.history.waitsSaved(1);
-            if (shield.find(call.db(), key.hash()) instanceof ShieldedKey known) {
-                known.value.readerWaited();
+            if (shield.find(call.db(), key.hash()) instanceof ShieldedKey known && !known.beganWithProbe) {
+                rule.history.waitsSaved(1);
             }
-
             return record;
         }
         return refreshes(call, shield, key, type, rule, expireAtMs) ? 0 : record;
@@ -141,18 +149,20 @@ public final class ShieldedReads {
      */
     private static boolean refreshes(
             Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
-        ShieldedKey reloaded = shield.find(call.db(), key.hash());
-        if (reloaded != null && reloaded.value.expiresMs() != 0) {
+        if (shield.find(call.db(), key.hash()) instanceof ShieldedKey provisional) {
             long nowMs = shield.shield.nowMs();
-            ProvisionalValue value = reloaded.value;
-            if (nowMs <= value.expiresMs() && value.isReloadDue(rule.history, nowMs)) {
-                return rule.history.leadMs() > 0
+            long windowEndMs = provisional.state.provisionalUntilMs(nowMs);
+            if (windowEndMs != 0) {
+                boolean isReload =
+                        nowMs + rule.history.longestMs() < windowEndMs && provisional.isWorthReloading(nowMs);
+                boolean misses = (isReload || nowMs > windowEndMs)
+                        && rule.history.leadMs() > 0
                         && allowsEarlyMiss(call)
                         && missesEarly(call, shield, key, type, rule, expireAtMs);
-            }
-            if (nowMs <= value.expiresMs()
-                    && nowMs + expireAtMs - call.nowMs() + rule.history.longestMs() > value.closesMs()) {
-                return false; // a refreshed value would expire just as soon
+                if (misses && isReload) {
+                    provisional.state.spend();
+                }
+                return misses;
             }
         }
         long leadMs = (long) ((expireAtMs - call.nowMs()) * EARLY_SHARE_MAX);
@@ -160,7 +170,7 @@ public final class ShieldedReads {
             return false;
         }
         long nowMs = shield.shield.nowMs();
-        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        ShieldedKey known = shield.open(call.db(), key, rule, nowMs);
         if (known.expireAtMs != expireAtMs) {
             known.expireAtMs = expireAtMs;
             known.refreshAtMs = expireAtMs - leadMs;
@@ -174,10 +184,10 @@ public final class ShieldedReads {
     private static boolean missesEarly(
             Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
         long nowMs = shield.shield.nowMs();
-        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        ShieldedKey known = shield.open(call.db(), key, rule, nowMs);
         boolean wouldBeDropped =
                 !rule.isAdaptive() && known.loads.isOutdated(nowMs) || shield.isHeldOff(call.db(), key, rule, nowMs);
-        if (known.isUnderWay(nowMs)
+        if (known.readers.isUnderWay(nowMs)
                 || wouldBeDropped
                 || shield.probed.holds(key.hash(), nowMs)
                 || !mayStore(call, key, type)) {
@@ -185,11 +195,9 @@ public final class ShieldedReads {
         }
         known.expireAtMs = expireAtMs;
         known.isRefreshing = true;
-        known.value.reloadBegun();
         rule.history.refreshBegun();
         rule.count(Counter.EARLY_REFRESHES);
         open(call, key, known, nowMs);
-        known.value.reloadAt(known.expectedUntilMs()); // this reader may only have been reading its own value back
         return true;
     }
 
@@ -206,7 +214,7 @@ public final class ShieldedReads {
 
     private static void miss(Call call, PartitionShield shield, Key key, ActiveRule rule, boolean mayWait) {
         long nowMs = shield.shield.nowMs();
-        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        ShieldedKey known = shield.open(call.db(), key, rule, nowMs);
         Client client = call.client();
         Reader reader = Reader.find(client);
         long giveUpMs = reader == null ? 0 : reader.takeGiveUpMs(key.hash());
@@ -215,7 +223,7 @@ public final class ShieldedReads {
                 && !isShared
                 && (reader == null || reader.mayWait(nowMs))
                 && (giveUpMs == 0 || nowMs < giveUpMs)
-                && known.isWorthWaiting(client.id(), giveUpMs != 0, nowMs)
+                && known.readers.isWorthWaiting(client.id(), giveUpMs != 0, rule.history, nowMs)
                 && !ReplicaMisses.areOnReplica(call)
                 && !shield.isHeldOff(call.db(), key, rule, nowMs)
                 && allowsEarlyMiss(call)
@@ -227,8 +235,8 @@ public final class ShieldedReads {
         if (giveUpMs != 0) {
             Reader.of(client).gaveUp(nowMs);
             rule.count(Counter.VAIN_WAITS);
-            if (!isShared && (nowMs >= giveUpMs || known.isOverdue(nowMs))) {
-                known.waitedInVain();
+            if (!isShared && (nowMs >= giveUpMs || known.readers.isOverdue(nowMs))) {
+                known.readers.timedOut(rule.history);
             }
         }
         known.isRefreshing = false;
@@ -242,19 +250,22 @@ public final class ShieldedReads {
             throw askAgain(call, key, AskAgain.AT_PRIMARY); // only a primary sees loads end
         }
         long nowMs = shield.shield.nowMs();
-        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        ShieldedKey known = shield.open(call.db(), key, rule, nowMs);
         if (mayAskAgain
-                && known.isWorthWaiting(0, reads == ProxyReads.AGAIN, nowMs)
+                && known.readers.isWorthWaiting(0, reads == ProxyReads.AGAIN, rule.history, nowMs)
                 && !shield.isHeldOff(call.db(), key, rule, nowMs)
                 && allowsEarlyMiss(call)) {
-            known.addReaderAtProxy();
+            known.readers.addAtProxy();
+            if (reads == ProxyReads.FIRST) {
+                known.readerWaits();
+            }
             long atMostMs = longestWaitMs(rule);
             throw askAgain(call, key, new AskAgain(Math.max(PAUSE_MS_MIN, atMostMs / 2 / ATTEMPTS_PER_LOAD), atMostMs));
         }
         if (reads == ProxyReads.AGAIN || reads == ProxyReads.LAST) {
             rule.count(Counter.VAIN_WAITS);
-            if (reads == ProxyReads.LAST || known.isOverdue(nowMs)) {
-                known.waitedInVain();
+            if (reads == ProxyReads.LAST || known.readers.isOverdue(nowMs)) {
+                known.readers.timedOut(rule.history);
             }
         }
         known.isRefreshing &= reads == ProxyReads.MISSED;
@@ -274,15 +285,14 @@ public final class ShieldedReads {
     private static void await(Call call, Partition partition, ShieldedKey known, long giveUpMs, long nowMs) {
         long atMostUntilMs = giveUpMs == 0 ? nowMs + longestWaitMs(known.rule) : giveUpMs;
         partition.stats().forgetMiss();
+        if (giveUpMs == 0) {
+            known.readerWaits();
+        }
         Reader.of(call.client()).await(known, atMostUntilMs, nowMs, call.server()::nanoTime);
     }
 
     private static void open(Call call, Key key, ShieldedKey known, long nowMs) {
-        known.missed(
-                Reader.idOf(call.client()),
-                Reader.proxyReads(call.client()) != null,
-                call.keyspace().invalidations().last(),
-                nowMs);
+        known.missed(Reader.idOf(call.client()), call.keyspace().invalidations().last(), nowMs);
         ReplicaMisses.opened(call, key, known);
         LoadSurvey.missed(call, key);
     }

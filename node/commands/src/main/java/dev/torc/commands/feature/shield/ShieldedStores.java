@@ -3,12 +3,13 @@ package dev.torc.commands.feature.shield;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.shield.ActiveRule.Counter;
-import dev.torc.commands.feature.shield.KeyLoads.Verdict;
 import dev.torc.commands.feature.survey.LoadSurvey;
+import dev.torc.settings.ShieldRule;
 import dev.torc.store.Extension;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Xxh3;
 import org.jspecify.annotations.Nullable;
@@ -28,16 +29,11 @@ public final class ShieldedStores {
      *
      * @param tags the tags that the value is to get, or null
      */
-    public static boolean keeps(Call call, Key key, long value, int length, @Nullable Extension tags) {
+    public static boolean keeps(Call call, Key key, long value, int length, long expireAtMs, @Nullable Extension tags) {
         LoadSurvey.stored(call, key, length);
         PartitionShield shield = PartitionShield.of(call.partition(key));
-        return shield == null || keeps(call, shield, key, value, length, tags);
-    }
-
-    private static boolean keeps(
-            Call call, PartitionShield shield, Key key, long value, int length, @Nullable Extension tags) {
-        ActiveRule rule = shield.ruleOf(key);
-        if (rule == null) {
+        ActiveRule rule = shield == null ? null : shield.ruleOf(key);
+        if (shield == null || rule == null) {
             return true;
         }
         // The look-up reports a value whose tag was invalidated while it was being refreshed.
@@ -46,31 +42,25 @@ public final class ShieldedStores {
         shield.holdOffIfInherited(call.db(), key, rule, nowMs);
         boolean isKept = (tags == null || admits(call, shield, key, rule, tags, nowMs))
                 && !shield.isHeldOff(call.db(), key, rule, nowMs);
-        ShieldedKey known = shield.find(call.db(), key.hash());
-        boolean isSurplus = known == null || known.loads.open(nowMs) == 0;
-        isKept &= exists || !isSurplus || shield.uncountedRaceUntilMs(key.hash(), nowMs) == 0;
-        long ofTagsMs = tags == null ? 0 : ProvisionalExpiry.windowEndMs(call, shield, key, rule, tags, nowMs);
-        if (known == null
-                && isKept
-                && Math.max(ofTagsMs, shield.windowEndMs(call.db(), key, rule, false, nowMs)) != 0) {
-            known = shield.open(call.db(), key.hash(), rule, nowMs);
-        }
+        ShieldedKey known = shield.findForStore(call.db(), key, rule, nowMs);
         boolean mayBeWrite = exists;
         if (known != null) {
-            known.rule = rule;
-            long digest = known.value.wasMissed(rule, nowMs) || !isSurplus ? Xxh3.hash(value, length) : 0;
-            Verdict verdict = timeLoad(shield, known, nowMs) ? Verdict.LATE : known.loads.judge(digest, nowMs);
-            mayBeWrite |= isSurplus && verdict != Verdict.KEPT;
-            isKept &= verdict == Verdict.KEPT || rule.isAdaptive() && !known.budget.drops(exists, rule.history, nowMs);
-            if (isKept && isSurplus && undoesWrite(call, known, digest, nowMs)) {
-                known.value.dropped(nowMs);
-                isKept = false;
-            }
+            long ttlMs = ProvisionalExpiry.ttlMs(call, expireAtMs);
+            boolean isSurplus = known.loads.open(nowMs) == 0;
+            long digest = known.wasMissed(nowMs) || !isSurplus ? Xxh3.hash(value, length) : 0;
+            boolean isOverdue = extendWindowIfSlow(call, shield, key, known, nowMs);
+            boolean isSuspect = known.loads.isSuspect(digest, nowMs)
+                    || isOverdue && rule.isAdaptive()
+                    || isSurplus && !exists && shield.uncountedRaceUntilMs(key.hash(), nowMs) != 0;
+            mayBeWrite |= isSurplus && isSuspect;
+            isKept &= !isSuspect || rule.isAdaptive() && !known.drops(digest != known.digest, nowMs);
+            isKept = isKept && survivesDoubt(call, shield, known, digest, ttlMs, nowMs);
+            boolean isReloading = known.isReloading(nowMs);
+            end(call, shield, known, isKept, nowMs);
             if (isKept) {
-                long endMs = Math.max(ofTagsMs, ProvisionalExpiry.windowEndMs(call, shield, key, rule, known, nowMs));
-                store(call, shield, known, digest, endMs, nowMs);
+                known.digest = digest;
             } else {
-                end(call, shield, known, false, nowMs);
+                known.state.dropped(isReloading, ttlMs, nowMs);
             }
         }
         if (!isKept) {
@@ -80,62 +70,60 @@ public final class ShieldedStores {
         return isKept;
     }
 
+    /** Like {@link #keeps}, for a merge into the root of an existing document, which may be an overtaken load's. */
+    public static boolean keepsMerge(Call call, Key key, long patch, int length) {
+        PartitionShield shield = PartitionShield.of(call.partition(key));
+        ShieldedKey known = shield == null ? null : shield.find(call.db(), key.hash());
+        if (shield == null || known == null) {
+            return true;
+        }
+        long nowMs = shield.shield.nowMs();
+        return known.loads.outdatedUntilMs(nowMs) < nowMs || keeps(call, key, patch, length, Record.NEVER, null);
+    }
+
     /**
-     * Learns from the time that a SET's load has taken. If a change has overtaken a load that was slower than the
-     * window, the window opens again.
+     * Gives a load that has outlasted the window of an invalidation a window of its own.
      *
-     * @return whether that makes the SET suspect
+     * @return whether the invalidation has probably overtaken the load
      */
-    private static boolean timeLoad(PartitionShield shield, ShieldedKey known, long nowMs) {
+    private static boolean extendWindowIfSlow(
+            Call call, PartitionShield shield, Key key, ShieldedKey known, long nowMs) {
         ActiveRule rule = known.rule;
-        boolean hasOpenLoads = known.loads.open(nowMs) > 0;
-        long overtakenMs = known.budget.overtakenAgeMs(hasOpenLoads, nowMs);
-        boolean isTooSlow = overtakenMs > rule.windowMs();
-        long loadMs = isTooSlow && !hasOpenLoads ? overtakenMs : known.budget.loadMs(nowMs);
-        if (isTooSlow) {
-            shield.changed(known.db, known.hash, rule, nowMs);
-            known.budget.forgetOvertaken();
+        boolean isOverdue = known.takeOverdueLoad(nowMs);
+        long earlyMs = known.beganMs + KeyState.QUIET_MS;
+        boolean beganInWindow = known.state.isLoading()
+                && earlyMs < nowMs
+                && shield.windowEndMs(call.db(), key, rule, true, earlyMs) != 0;
+        if ((isOverdue || (beganInWindow || known.state.isOvertaken()) && !known.state.isQuiet(nowMs))
+                && !known.state.isInWindow(nowMs)) {
+            known.state.windowEndsAt(nowMs + rule.windowMs());
         }
-        if (loadMs >= 0) {
-            known.value.timed(loadMs);
-            shield.shield.timedLoad(rule, loadMs);
-        }
-        return isTooSlow && !hasOpenLoads && rule.isAdaptive();
+        return isOverdue;
     }
 
-    /** Returns whether a SET is probably that of a load for which a writer's SET has been mistaken. */
-    private static boolean undoesWrite(Call call, ShieldedKey known, long digest, long nowMs) {
-        boolean isLoader = known.loader != 0 && known.loader == Reader.idOf(call.client());
-        return (isLoader || known.rule.rule().isStrict())
+    /**
+     * Guesses whether a SET has raced with a write that sent no invalidation. It may have if it differs from another
+     * SET of its round, if the readers that would have loaded later have waited, or if the key has just changed owners.
+     *
+     * @return false if it is the loader's SET, and would undo a writer's
+     */
+    private static boolean survivesDoubt(
+            Call call, PartitionShield shield, ShieldedKey known, long digest, long ttlMs, long nowMs) {
+        if (!known.wasMissed(nowMs)) {
+            return true;
+        }
+        boolean isContested = known.state.hasValue() && digest != known.digest;
+        long takenOverMs = shield.takenOverMs(known.db, known.hash);
+        boolean isInherited =
+                takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
+        boolean isDoubted = (isContested || known.readers.hasAny() || isInherited)
+                && known.state.doubt(nowMs + known.rule.windowMs(), nowMs);
+        boolean undoesWrite = isContested
+                && known.loads.open(nowMs) == 0
                 && known.loads.isDoubted(nowMs)
-                && known.value.isContestedBy(digest, known.rule, nowMs);
-    }
-
-    /** @param windowEndMs until when a change makes values provisional */
-    private static void store(
-            Call call, PartitionShield shield, ShieldedKey known, long digest, long windowEndMs, long nowMs) {
-        ActiveRule rule = known.rule;
-        ProvisionalValue value = known.value;
-        boolean isContested = value.isContestedBy(digest, rule, nowMs);
-        boolean isRefresh = known.isRefreshing;
-        long endMs = isContested ? nowMs + rule.windowMs() : value.expiresMsIfRepeated(digest);
-        end(call, shield, known, true, nowMs);
-        value.stored(digest, isRefresh, rule.history);
-        if (windowEndMs > nowMs) {
-            value.holdUntil(windowEndMs, isRefresh, rule.history);
-            if (!isRefresh) {
-                rule.history.storedAfterChange();
-            }
-
-            // The interval grows with the time from the change to the start of this load.
-            long sinceChangeMs = nowMs - rule.history.usualMs() - (windowEndMs - rule.windowMs());
-            value.reloadAt(nowMs + Math.max(rule.history.tooShortMs(), isContested ? 0 : 2 * sinceChangeMs));
-        } else if (endMs > nowMs) {
-            value.holdContested(endMs, rule);
-        }
-        if (value.expiresMs() != 0) {
-            rule.count(Counter.PROVISIONAL_SETS);
-        }
+                && (known.readers.isLoader(Reader.idOf(call.client()))
+                        || known.rule.rule().isStrict());
+        return !(isDoubted && undoesWrite && ttlMs > KeyState.SHORT_TTL_MS && known.state.canDrop());
     }
 
     /** @param mayBeWrite whether the SET may be a writer's. Other regions must then forget their value all the same */
@@ -169,7 +157,7 @@ public final class ShieldedStores {
         }
         // With more SETs than misses after a change, the stored value may be the stale one.
         boolean isSuspect = known.loads.open(nowMs) == 0 && known.loads.outdatedUntilMs(nowMs) >= nowMs;
-        if (isSuspect && (!known.rule.isAdaptive() || known.budget.drops(true, known.rule.history, nowMs))) {
+        if (isSuspect && (!known.rule.isAdaptive() || known.drops(true, nowMs))) {
             return 0;
         }
         end(call, shield, known, true, nowMs);
@@ -178,8 +166,7 @@ public final class ShieldedStores {
 
     private static void end(Call call, PartitionShield shield, ShieldedKey known, boolean hasValue, long nowMs) {
         shield.beforeEnd(known, nowMs);
-        known.checkForHoldUp(Reader.find(call.client()), nowMs);
-        known.ended(Reader.idOf(call.client()), hasValue, nowMs);
+        known.ended(Reader.idOf(call.client()), Reader.find(call.client()), hasValue, shield.shield, nowMs);
     }
 
     /** Notes that a client has changed a part of a value. A refresh that is under way would undo the change. */
@@ -201,15 +188,14 @@ public final class ShieldedStores {
             return true;
         }
         long nowMs = shield.shield.nowMs();
-        if (!admits(call, shield, key, rule, tags, nowMs)) {
-            shield.shield.report(rule, Counter.DROPPED_SETS);
-            return false;
+        if (admits(call, shield, key, rule, tags, nowMs)) {
+            return true;
         }
-        long endMs = ProvisionalExpiry.windowEndMs(call, shield, key, rule, tags, nowMs);
-        if (endMs != 0) {
-            shield.open(call.db(), key.hash(), rule, nowMs).value.holdUntil(endMs, false, rule.history);
-        }
-        return true;
+        shield.open(call.db(), key, rule, nowMs)
+                .state
+                .dropped(false, ProvisionalExpiry.ttlMs(call, Record.NEVER), nowMs);
+        shield.shield.report(rule, Counter.DROPPED_SETS);
+        return false;
     }
 
     /** Only the value tells which tags concern a load. So an invalidation counts as a delete when the value comes. */
@@ -218,9 +204,19 @@ public final class ShieldedStores {
         Partition partition = call.partition(key);
         Invalidations invalidations = call.keyspace().invalidations();
         long since = invalidations.numberBefore(rule.windowMs());
-        if (!rule.isAdaptive() && shield.mayHaveInheritedLoads(call.db(), key.hash(), rule, nowMs)) {
-            return !shield.shield.outdatedLoads().mayLackTags(nowMs)
-                    && partition.tags().admits(key, tags, since);
+        long ageMs = invalidations.ageMs(tags, rule.windowMs());
+        boolean isInherited = shield.mayHaveInheritedLoads(call.db(), key.hash(), rule, nowMs);
+        boolean mayLackTags = isInherited && shield.shield.outdatedLoads().mayLackTags(nowMs);
+        ageMs = mayLackTags ? Math.min(ageMs, nowMs - shield.takenOverMs(call.db(), key.hash())) : ageMs;
+        if (ageMs <= rule.windowMs()) {
+            ShieldedKey tagged = shield.open(call.db(), key, rule, nowMs);
+            if (partition.tags().admits(key, tags, Math.max(since, tagged.invalidation))) {
+                tagged.state.tagInvalidated();
+            }
+            tagged.state.windowEndsAt(nowMs - ageMs + rule.windowMs());
+        }
+        if (!rule.isAdaptive() && isInherited) {
+            return !mayLackTags && partition.tags().admits(key, tags, since);
         }
         if (rule.rule().isStrict() || !rule.isAdaptive() && shield.hasUncountedLoads(key.hash(), nowMs)) {
             return partition.tags().admits(key, tags, since);
@@ -233,6 +229,6 @@ public final class ShieldedStores {
         }
         known.deleted(nowMs);
         known.invalidation = invalidations.last();
-        return false;
+        return rule.isAdaptive() && !known.state.canDrop();
     }
 }

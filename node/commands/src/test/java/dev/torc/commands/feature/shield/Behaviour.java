@@ -1,10 +1,14 @@
 package dev.torc.commands.feature.shield;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * How an application uses one key.
+ * How an application uses its keys.
  *
+ * @param program what a reader does after a miss
+ * @param refreshesLowTtl whether a reader checks the TTL after a hit, and runs the program if less than 10% is left
  * @param pauseMs the mean time between two reads of one reader
  * @param slowPercent the share of loads that take 15 times as long
  * @param abandonedPercent the share of loads that send no SET
@@ -13,8 +17,9 @@ import java.util.SplittableRandom;
  */
 record Behaviour(
         Connections connections,
-        Reads reads,
-        boolean fillsWithNx,
+        boolean asksExistsFirst,
+        List<Step> program,
+        boolean refreshesLowTtl,
         boolean hasTimestamps,
         int readers,
         int pauseMs,
@@ -34,32 +39,61 @@ record Behaviour(
         MULTIPLEXED
     }
 
-    enum Reads {
-        ONCE,
-        /** A miss is confirmed by a second GET. */
-        TWICE,
-        /** As in bentocache and dogpile.cache: the second GET and the load run under a lock of the process. */
-        TWICE_UNDER_LOCK,
-        /** As in Symfony: GET follows only if EXISTS has found the key. */
-        AFTER_EXISTS
+    enum Action {
+        /** Takes a lock of the process until the program ends. */
+        LOCK,
+        /** A GET that ends the program if it hits. */
+        RECHECK,
+        /** Reads the row, and takes one load time. */
+        QUERY,
+        GET,
+        EXISTS,
+        TTL,
+        SET,
+        SET_NX,
+        EXPIRE,
+        DEL
     }
+
+    record Step(Action action, int thenPauseMs) {}
 
     static Behaviour generate(SplittableRandom random) {
         boolean writesThrough = random.nextInt(4) == 0;
         return new Behaviour(
                 oneOf(random, Connections.values()),
-                oneOf(random, Reads.ONCE, Reads.ONCE, Reads.TWICE, Reads.TWICE_UNDER_LOCK, Reads.AFTER_EXISTS),
+                random.nextInt(5) == 0,
+                program(random),
                 random.nextInt(4) == 0,
                 random.nextBoolean(),
                 oneOf(random, 1, 4, 12, 30),
-                oneOf(random, 30, 200),
+                oneOf(random, 100, 600),
                 oneOf(random, 5, 20, 60),
                 oneOf(random, 0, 0, 2),
                 oneOf(random, 0, 0, 10),
                 oneOf(random, 5_000, 600_000),
                 writesThrough,
-                oneOf(random, 50, 500, 2_000, 5_000),
+                oneOf(random, 50, 500, 2_000, 5_000, 20_000, 0),
                 writesThrough ? 0 : oneOf(random, 0, 0, 5, 100));
+    }
+
+    /** Any commands around a query and a SET. No DEL follows the last SET, or nothing would be cached. */
+    private static List<Step> program(SplittableRandom random) {
+        List<Action> actions =
+                new ArrayList<>(random.nextInt(4) == 0 ? List.of(Action.LOCK, Action.RECHECK) : List.of());
+        addAny(random, actions, Action.RECHECK, Action.GET, Action.EXISTS, Action.TTL, Action.DEL);
+        actions.add(Action.QUERY);
+        addAny(random, actions, Action.GET, Action.TTL, Action.SET, Action.SET_NX, Action.DEL);
+        actions.add(oneOf(random, Action.SET, Action.SET, Action.SET, Action.SET_NX));
+        addAny(random, actions, Action.GET, Action.EXISTS, Action.TTL, Action.SET, Action.EXPIRE);
+        return actions.stream()
+                .map(action -> new Step(action, oneOf(random, 0, 0, 0, 0, 1, 10, 150)))
+                .toList();
+    }
+
+    private static void addAny(SplittableRandom random, List<Action> to, Action... choices) {
+        while (random.nextBoolean()) {
+            to.add(oneOf(random, choices));
+        }
     }
 
     @SafeVarargs
@@ -67,7 +101,7 @@ record Behaviour(
         return choices[random.nextInt(choices.length)];
     }
 
-    int longestLoadMs() {
-        return loadMs * 5 / 4 * (slowPercent > 0 ? 15 : 1);
+    boolean deletesWhileLoading() {
+        return program.stream().anyMatch(step -> step.action == Action.DEL);
     }
 }

@@ -6,13 +6,17 @@ import dev.torc.peers.Nightly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of a rule without options, for generated applications. Each also runs on an unshielded key. */
+/** The contract of a rule without options, for generated client programs. Each also runs on unshielded keys. */
 class ContractTest {
-    private static final int QUICK_SEEDS = 6;
-    private static final int SEEDS = Integer.getInteger("torc.seeds", 150);
-    private static final int RUN_MS = 40_000;
+    private static final int QUICK_SEEDS = 100;
+    private static final int SEEDS = Integer.getInteger("torc.seeds", 2_000);
+    private static final int RUN_MS = 120_000;
+    private static final int KEYS = 3;
 
     /** The time in which the next reader of a hot key arrives to refresh it. */
     private static final int SLACK_MS = 30;
@@ -35,43 +39,75 @@ class ContractTest {
         for (int seed = firstSeed; seed < endSeed; seed++) {
             Behaviour behaviour = Behaviour.generate(new SplittableRandom(seed));
             try (ShieldedServer server = new ShieldedServer("p:*")) {
-                SimulatedApplication plain = new SimulatedApplication(server, "q:1", behaviour, seed);
-                SimulatedApplication shielded = new SimulatedApplication(server, "p:1", behaviour, seed);
-                int windowMs = run(server, plain, shielded);
-                String outcome = "seed %d: %d loads for %d, %d stale reads for %d, up to %d ms in a window of %d: %s"
-                        .formatted(
-                                seed,
-                                shielded.loads,
-                                plain.loads,
-                                shielded.staleReads,
-                                plain.staleReads,
-                                shielded.stalestMs,
-                                windowMs,
-                                behaviour);
+                List<SimulatedApplication> plain = keys(server, "q:", behaviour, seed);
+                List<SimulatedApplication> shielded = keys(server, "p:", behaviour, seed);
+                run(server, Stream.concat(plain.stream(), shielded.stream()).toList());
+                int loads = sum(shielded, key -> key.loads);
+                int plainLoads = sum(plain, key -> key.loads);
+                int stalestMs = max(shielded, key -> key.stalestMs);
+                int boundMs = stalenessBoundMs(behaviour, max(shielded, key -> key.longestLoadMs));
+                int contradictions = sum(shielded, key -> key.contradictions);
+                String outcome = "seed %d: %d loads for %d, stale for %d ms of %d, %d contradictions: %s"
+                        .formatted(seed, loads, plainLoads, stalestMs, boundMs, contradictions, behaviour);
                 System.out.println(outcome);
-                if (shielded.loads > 3 * plain.loads
-                        || shielded.stalestMs > windowMs + behaviour.longestLoadMs() + SLACK_MS
-                        || shielded.contradictions > 0) {
+                if (loads > loadsBound(behaviour, plainLoads) || stalestMs > boundMs || contradictions > 0) {
                     breaches.add(outcome);
                 }
-                plainStaleReads += plain.staleReads;
-                shieldedStaleReads += shielded.staleReads;
+                plainStaleReads += sum(plain, key -> key.staleReads);
+                shieldedStaleReads += sum(shielded, key -> key.staleReads);
             }
         }
         assertThat(breaches).isEmpty();
         assertThat(shieldedStaleReads).isLessThan(plainStaleReads);
     }
 
-    /** Returns the longest window that the rule has had. */
-    private static int run(ShieldedServer server, SimulatedApplication plain, SimulatedApplication shielded) {
-        Shield shield = Shield.of(server.commands.server());
-        int windowMs = 0;
-        for (int ms = 0; ms < RUN_MS; ms++) {
-            plain.step();
-            shielded.step();
-            server.advance(1);
-            windowMs = Math.max(windowMs, shield.longestWindowMs());
+    private static void run(ShieldedServer server, List<SimulatedApplication> keys) {
+        for (int nowMs = 0; nowMs < RUN_MS; ) {
+            int nextMs = RUN_MS;
+            for (SimulatedApplication key : keys) {
+                if (key.nextMs == nowMs) {
+                    key.step(nowMs);
+                }
+                nextMs = Math.min(nextMs, key.nextMs);
+            }
+            server.commands.advance(nextMs - nowMs);
+            nowMs = nextMs;
         }
-        return windowMs;
+    }
+
+    /**
+     * Three times the loads, and each key's reserve of two rounds. A loader's own deletes spend all of the credit, and
+     * prolong each round by causing misses.
+     */
+    private static int loadsBound(Behaviour behaviour, int plainLoads) {
+        return (behaviour.deletesWhileLoading() ? 5 : 3) * plainLoads + 2 * KEYS * behaviour.readers();
+    }
+
+    /**
+     * The manual's bound: the lag, the stale load, the window, and the reload. Without a delete, a short TTL is left
+     * alone.
+     */
+    private static int stalenessBoundMs(Behaviour behaviour, int loadMs) {
+        int windowMs = Math.max(2_000, 2 * loadMs);
+        boolean isLeftAlone = behaviour.writesThrough() && behaviour.ttlMs() <= 30_000;
+        int pausesMs = behaviour.program().stream()
+                .mapToInt(Behaviour.Step::thenPauseMs)
+                .sum();
+        return behaviour.lagMs() + 2 * loadMs + (isLeftAlone ? behaviour.ttlMs() + pausesMs : windowMs + SLACK_MS);
+    }
+
+    private static List<SimulatedApplication> keys(
+            ShieldedServer server, String prefix, Behaviour behaviour, long seed) {
+        return IntStream.range(0, KEYS)
+                .mapToObj(i -> new SimulatedApplication(server, prefix + i, behaviour, seed * KEYS + i))
+                .toList();
+    }
+
+    private static int sum(List<SimulatedApplication> keys, ToIntFunction<SimulatedApplication> figure) {
+        return keys.stream().mapToInt(figure).sum();
+    }
+
+    private static int max(List<SimulatedApplication> keys, ToIntFunction<SimulatedApplication> figure) {
+        return keys.stream().mapToInt(figure).max().orElseThrow();
     }
 }

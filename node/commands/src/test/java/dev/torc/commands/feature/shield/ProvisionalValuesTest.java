@@ -4,14 +4,11 @@ import static dev.torc.commands.feature.shield.ShieldedServer.MISS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.feature.shield.ActiveRule.Counter;
-import dev.torc.commands.feature.shield.ShieldedServer.Connection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,29 +19,19 @@ class ProvisionalValuesTest {
     private static final long DAY_MS = 86_400_000;
 
     private final ShieldedServer server = new ShieldedServer("p:*");
-    private final Map<Character, Connection> clients = new HashMap<>();
+
+    @BeforeEach
+    void letAToolSeeDeadlines() {
+        run("T client no-touch on");
+    }
 
     @AfterEach
     void close() {
         server.close();
     }
 
-    /** Runs steps such as {@code A get p:1; 50; B del p:1}, where a number lets time pass. Returns the last reply. */
     private String run(String steps) {
-        String reply = "";
-        for (String step : steps.split("; ")) {
-            if (step.matches("\\d+")) {
-                server.commands.advance(Long.parseLong(step));
-            } else {
-                Connection client = clients.computeIfAbsent(step.charAt(0), _ -> server.connect());
-                client.pipelines(true);
-                reply = client.send(Stream.of(step.substring(2).split(" "))
-                        .map(word -> word.replace('_', ' '))
-                        .toArray(String[]::new));
-                assertThat(reply).as(step).doesNotStartWith("-");
-            }
-        }
-        return reply;
+        return server.run(steps);
     }
 
     @ParameterizedTest
@@ -72,7 +59,7 @@ class ProvisionalValuesTest {
                 "set p:1 v; A memcached p:1 touch_p:1_60"
             })
     void aValueStoredAfterAChangeExpiresWithTheWindow(String store) {
-        assertThat(run("B del p:1; 500; A get p:1; A " + store + "; C pttl p:1"))
+        assertThat(run("B del p:1; 500; A get p:1; A " + store + "; T pttl p:1"))
                 .isEqualTo(":1500");
         assertThat(run("1501; A get p:1")).isEqualTo(MISS);
         assertThat(run("A " + store + "; 10000; C exists p:1")).isEqualTo(":1");
@@ -90,9 +77,9 @@ class ProvisionalValuesTest {
                 "A exists p:1; B set p:1 new; A set p:1 old; 500"
             })
     void everyKindOfChangeOpensTheWindow(String steps) {
-        assertThat(run(steps + "; C pttl p:1")).isEqualTo(":1500");
+        assertThat(run(steps + "; T pttl p:1")).isEqualTo(":1500");
         server.rules("p:* within 2000");
-        assertThat(run("60000; " + steps.replace("p:1", "p:2") + "; C pttl p:2"))
+        assertThat(run("60000; " + steps.replace("p:1", "p:2") + "; T pttl p:2"))
                 .isEqualTo(":1500");
     }
 
@@ -108,7 +95,7 @@ class ProvisionalValuesTest {
                 "B invalidate tag u; A get p:1; A set p:1 v tags 1 t"
             })
     void otherValuesAreFinal(String steps) {
-        assertThat(run(steps + "; C pttl p:1")).isEqualTo(":-1");
+        assertThat(run(steps + "; T pttl p:1")).isEqualTo(":-1");
     }
 
     @ParameterizedTest
@@ -132,19 +119,15 @@ class ProvisionalValuesTest {
     }
 
     @Test
-    void aSlowLoadIsCountedAndWidensTheWindowForAWhile() {
+    void oneSlowLoadIsCountedAndLeavesTheWindowAlone() {
         assertThat(run("A get p:1; B del p:1; 2500; A set p:1 old; C get p:1")).isEqualTo(MISS);
-        assertThat(run("C shield list")).contains("slow-loads :1 ").endsWith("adaptive :1 window-ms :5000");
-        for (int i = 2; i < 200; i++) {
-            run("A get p:" + i + "; 5; A set p:" + i + " v");
-        }
-        assertThat(run("C shield list")).endsWith("window-ms :2000");
+        assertThat(run("C shield list")).contains("slow-loads :1 ").endsWith("adaptive :1 window-ms :2000");
     }
 
     @Test
     void aLoadThatOutlastsAFixedWindowIsCountedAndProvisional() {
         server.rules("p:* within 100");
-        assertThat(run("A get p:1; B del p:1; 150; A set p:1 old; C pttl p:1")).isEqualTo(":100");
+        assertThat(run("A get p:1; B del p:1; 150; A set p:1 old; T pttl p:1")).isEqualTo(":100");
         assertThat(warnings()).singleElement().asString().contains("outlast its window");
     }
 
@@ -162,9 +145,9 @@ class ProvisionalValuesTest {
         run("B invalidate tag other");
         server.commands.stepWallClock(-DAY_MS);
 
-        assertThat(run("5000; B invalidate tag t; 1900; A set p:1 v tags 1 t; A pttl p:1"))
+        assertThat(run("5000; B invalidate tag t; 1900; A set p:1 v tags 1 t; T pttl p:1"))
                 .isEqualTo(":-2");
-        assertThat(run("200; A set p:1 v tags 1 t; A pttl p:1")).isEqualTo(":-1");
+        assertThat(run("200; A set p:1 v tags 1 t; T pttl p:1")).isEqualTo(":-1");
     }
 
     @Test

@@ -8,8 +8,11 @@ import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A server without a network, whose connections run a postponed request again as a session does. */
@@ -24,6 +27,7 @@ final class ShieldedServer implements AutoCloseable {
 
     final CommandFixture commands = new CommandFixture();
     private final List<Connection> connections = new ArrayList<>();
+    private final Map<Character, Connection> clients = new HashMap<>();
 
     ShieldedServer(String rules) {
         commands.server().process(new FakeProcess());
@@ -52,6 +56,24 @@ final class ShieldedServer implements AutoCloseable {
         }
     }
 
+    /** Runs steps such as {@code A get p:1; 50; B del p:1}, where a number lets time pass. Returns the last reply. */
+    String run(String steps) {
+        String reply = "";
+        for (String step : steps.split("; ")) {
+            if (step.matches("\\d+")) {
+                commands.advance(Long.parseLong(step));
+            } else {
+                Connection client = clients.computeIfAbsent(step.charAt(0), _ -> connect());
+                client.pipelines(true);
+                reply = client.send(Stream.of(step.substring(2).split(" "))
+                        .map(word -> word.replace('_', ' '))
+                        .toArray(String[]::new));
+                assertThat(reply).as(step).doesNotStartWith("-");
+            }
+        }
+        return reply;
+    }
+
     long figure(Counter figure) {
         return Shield.of(commands.server()).rules().stream()
                 .mapToLong(rule -> rule.figure(figure))
@@ -75,13 +97,15 @@ final class ShieldedServer implements AutoCloseable {
         }
 
         String send(String... words) {
-            assertThat(postponed).as("the request before").isNull();
+            assert postponed == null : "the previous request still waits";
             String text = commands.run(client, words).strip();
             postponed = client.postponed() ? words : null;
-            reply = BULK_LENGTH
-                    .matcher(text.replace("$-1", MISS))
-                    .replaceAll("")
-                    .replace("\r\n", " ");
+            reply = text.indexOf('\n') < 0
+                    ? text.replace("$-1", MISS)
+                    : BULK_LENGTH
+                            .matcher(text.replace("$-1", MISS))
+                            .replaceAll("")
+                            .replace("\r\n", " ");
             return reply;
         }
 
@@ -105,7 +129,8 @@ final class ShieldedServer implements AutoCloseable {
             socket.hasOneRequest(!to);
         }
 
-        private void turn(long ms) {
+        /** Runs the connection's timers for a time, and then its request again if that was woken. */
+        void turn(long ms) {
             socket.advance(ms);
             String[] words = postponed;
             if (socket.takeResumed() && words != null) {

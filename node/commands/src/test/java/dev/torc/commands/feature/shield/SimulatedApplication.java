@@ -1,26 +1,45 @@
 package dev.torc.commands.feature.shield;
 
+import static dev.torc.commands.feature.shield.ShieldedServer.MISS;
+import static dev.torc.commands.feature.shield.ShieldedServer.WAITS;
+
+import dev.torc.commands.feature.shield.Behaviour.Action;
 import dev.torc.commands.feature.shield.Behaviour.Connections;
-import dev.torc.commands.feature.shield.Behaviour.Reads;
+import dev.torc.commands.feature.shield.Behaviour.Step;
 import dev.torc.commands.feature.shield.ShieldedServer.Connection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The readers, the writer and the database row of one key, a millisecond at a time. */
+/** The readers, the writer and the database row of one key. They work in bursts, with long pauses. */
 final class SimulatedApplication {
+    /** The key whose commands are printed, such as {@code p:0}. */
+    private static final String TRACED = System.getProperty("torc.trace", "");
+
+    private static final Set<String> ABSENT = Set.of(MISS, ":0", ":-2");
+    private static final int CYCLE_MS = 55_000;
+    private static final int ACTIVE_MS = 8_000;
+
+    /** When the application next does something. */
+    int nextMs;
+
     int loads;
     int staleReads;
 
     /** The longest time for which a value was served after the last commit that it lacks. */
     int stalestMs;
 
-    /** How often GET missed a key that EXISTS had just found, although nothing had deleted it. */
+    /** How often GET missed a key that EXISTS had just found, or TTL reported a time that no client had set. */
     int contradictions;
+
+    /** The longest time from a miss to a SET of its program. */
+    int longestLoadMs;
 
     private final ShieldedServer server;
     private final String key;
@@ -34,17 +53,24 @@ final class SimulatedApplication {
     /** When each version was replaced by the next. */
     private final List<Integer> replacedMs = new ArrayList<>();
 
+    private int commitMs;
     private int visibleVersion;
     private int nowMs;
     private @Nullable Caller lockHolder;
 
-    private enum Next {
-        READ,
-        FIRST_REPLY,
-        LOCK,
-        SECOND_REPLY,
-        STORE
-    }
+    /** Until when the key would have a value without a rule. */
+    private int cachedUntilMs;
+
+    /** When a program last sent a SET, and whether a reader has missed since. */
+    private int loadedMs;
+
+    private boolean isLoading;
+    private int deletedMs;
+
+    /** The verifications since the last delete that no load can have sent. */
+    private int verifications;
+
+    private final Set<Integer> expiriesMs = new HashSet<>();
 
     SimulatedApplication(ShieldedServer server, String key, Behaviour behaviour, long seed) {
         this.server = server;
@@ -54,37 +80,76 @@ final class SimulatedApplication {
         this.ofWriter = random.split();
         this.ofOwnWriter = server.connect();
         this.callers = Stream.generate(Caller::new).limit(behaviour.readers()).toList();
+        scheduleCommit();
+    }
+
+    private void scheduleCommit() {
+        int meanMs = behaviour.changeEveryMs();
+        commitMs = meanMs == 0 ? Integer.MAX_VALUE : afterPause(1 + (int) (meanMs * ofWriter.nextExponential()));
+    }
+
+    private int afterPause(int pauseMs) {
+        int atMs = nowMs + pauseMs;
+        return atMs % CYCLE_MS < ACTIVE_MS ? atMs : atMs + CYCLE_MS - ACTIVE_MS;
     }
 
     int commits() {
         return replacedMs.size();
     }
 
-    void step() {
-        nowMs++;
-        if (behaviour.changeEveryMs() > 0 && ofWriter.nextInt(behaviour.changeEveryMs()) == 0) {
+    void step(int atMs) {
+        nowMs = atMs;
+        if (nowMs == commitMs) {
+            scheduleCommit();
             replacedMs.add(nowMs);
-            send(ofOwnWriter, behaviour.writesThrough() ? set(commits()) : "del " + key);
+            if (!behaviour.writesThrough()
+                    && !isLoading
+                    && nowMs - loadedMs > KeyState.QUIET_MS + 2L * Math.max(100, longestLoadMs)) {
+                verifications = 0;
+            }
+            send(ofOwnWriter, behaviour.writesThrough() ? set(commits(), false) : "del " + key);
+            cachedUntilMs = behaviour.writesThrough() ? cachedUntilMs : 0;
         }
         while (visibleVersion < commits() && replacedMs.get(visibleVersion) + behaviour.lagMs() <= nowMs) {
             visibleVersion++;
         }
+        nextMs = commitMs;
         for (Caller caller : callers) {
-            if (nowMs >= caller.wakeMs) {
+            while (nowMs >= caller.wakeMs) {
                 caller.step();
             }
+            nextMs = Math.min(nextMs, caller.wakeMs);
         }
     }
 
-    private String set(int version) {
-        return "set " + key + " " + version + "/" + (behaviour.hasTimestamps() ? nowMs : 0) + " px "
-                + behaviour.ttlMs();
+    private String set(int version, boolean isUncovered) {
+        return "set " + key + " " + version + "/" + (behaviour.hasTimestamps() ? nowMs : 0) + (isUncovered ? "!" : "")
+                + " px " + newTtlMs();
+    }
+
+    private int newTtlMs() {
+        cachedUntilMs = nowMs + behaviour.ttlMs();
+        expiriesMs.add(cachedUntilMs);
+        return behaviour.ttlMs();
     }
 
     private String send(Connection own, String request) {
         Connection connection = take(own);
         pool.push(connection);
-        return connection.send(request);
+        return observe(request, connection.send(request));
+    }
+
+    private String observe(String request, String reply) {
+        if (request.startsWith("del")) {
+            deletedMs = nowMs;
+        } else if (!request.startsWith("set") && !request.startsWith("pexpire") && ABSENT.contains(reply)) {
+            verifications += !isLoading && nowMs < cachedUntilMs && nowMs - deletedMs > 1_000 ? 1 : 0;
+            isLoading = true;
+        }
+        if (TRACED.equals(key)) {
+            System.out.println(nowMs + " " + request + ": " + reply);
+        }
+        return reply;
     }
 
     private Connection take(Connection own) {
@@ -100,85 +165,141 @@ final class SimulatedApplication {
     private final class Caller {
         private final Connection own =
                 behaviour.connections() == Connections.DEDICATED ? server.connect() : ofOwnWriter;
-        private Connection reading = own;
-        private Next next = Next.READ;
+        private @Nullable Connection reading;
+
+        /** The position in the program, or -1 for the first read. */
+        private int next = -1;
+
         private int wakeMs = random.nextInt(2 * behaviour.pauseMs());
-        private int version;
+        private int missedMs;
+        private int versionAtRead;
+        private int loadedVersion;
+        private boolean isCausedByShield;
 
         void step() {
-            switch (next) {
-                case READ -> read();
-                case FIRST_REPLY, SECOND_REPLY -> takeReply();
-                case LOCK -> {
-                    if (lockHolder == null) {
-                        lockHolder = this;
-                        get(Next.SECOND_REPLY);
-                    }
-                }
-                case STORE -> {
-                    if (random.nextInt(100) >= behaviour.abandonedPercent()) {
-                        send(own, set(version) + (behaviour.fillsWithNx() ? " nx" : ""));
-                    }
-                    finish();
+            if (next < 0) {
+                read();
+            } else if (next == behaviour.program().size()) {
+                finish();
+            } else {
+                Step step = behaviour.program().get(next);
+                wakeMs = nowMs + step.thenPauseMs();
+                if (run(step.action())) {
+                    next++;
                 }
             }
         }
 
         private void read() {
-            if (behaviour.reads() == Reads.AFTER_EXISTS
+            if (reading == null
+                    && behaviour.asksExistsFirst()
                     && send(own, "exists " + key).equals(":0")) {
-                load();
-            } else {
-                get(Next.FIRST_REPLY);
-            }
-        }
-
-        private void get(Next then) {
-            version = visibleVersion;
-            next = then;
-            reading = take(own);
-            reading.send("get", key);
-            takeReply();
-        }
-
-        private void takeReply() {
-            if (reading.waits()) {
+                beginProgram();
                 return;
             }
-            String reply = reading.reply();
-            pool.push(reading);
-            if (!reply.equals(ShieldedServer.MISS)) {
-                hit(Integer.parseInt(reply.substring(0, reply.indexOf('/'))));
-            } else if (next == Next.FIRST_REPLY && behaviour.reads() == Reads.TWICE) {
-                get(Next.SECOND_REPLY);
-            } else if (next == Next.FIRST_REPLY && behaviour.reads() == Reads.TWICE_UNDER_LOCK) {
-                next = Next.LOCK;
+            String reply = get();
+            if (reply.equals(MISS)) {
+                contradictions += behaviour.asksExistsFirst() ? 1 : 0;
+                beginProgram();
+            } else if (!reply.equals(WAITS)) {
+                if (behaviour.refreshesLowTtl() && ttlMs() < behaviour.ttlMs() / 10) {
+                    beginProgram();
+                } else {
+                    finish();
+                }
+            }
+        }
+
+        private void beginProgram() {
+            next = 0;
+            missedMs = nowMs;
+            isCausedByShield = nowMs < cachedUntilMs;
+        }
+
+        /** Returns whether the program continues with the next step. */
+        private boolean run(Action action) {
+            switch (action) {
+                case LOCK -> {
+                    lockHolder = lockHolder == null ? this : lockHolder;
+                    wakeMs = lockHolder == this ? nowMs : nowMs + 1;
+                    return lockHolder == this;
+                }
+                case RECHECK -> {
+                    String reply = get();
+                    if (!reply.equals(MISS) && !reply.equals(WAITS)) {
+                        finish();
+                    }
+                    return reply.equals(MISS);
+                }
+                case QUERY -> query();
+                case GET -> {
+                    return !get().equals(WAITS);
+                }
+                case EXISTS -> send(own, "exists " + key);
+                case TTL -> ttlMs();
+                case SET, SET_NX -> store(action == Action.SET_NX ? " nx" : "");
+                case EXPIRE -> send(own, "pexpire " + key + " " + newTtlMs());
+                case DEL -> send(own, "del " + key);
+            }
+            return true;
+        }
+
+        /** Sends a GET, or checks whether the one that waits has its reply. */
+        private String get() {
+            Connection connection = reading;
+            if (connection == null) {
+                versionAtRead = visibleVersion;
+                connection = take(own);
+                connection.send("get", key);
             } else {
-                contradictions += behaviour.reads() == Reads.AFTER_EXISTS ? 1 : 0;
-                load();
+                connection.turn(1);
             }
-        }
-
-        private void hit(int cachedVersion) {
-            if (cachedVersion < version) {
+            reading = connection.waits() ? connection : null;
+            if (connection.waits()) {
+                wakeMs = nowMs + 1;
+                return WAITS;
+            }
+            String reply = observe("get", connection.reply());
+            pool.push(connection);
+            if (!reply.equals(MISS) && Integer.parseInt(reply.substring(0, reply.indexOf('/'))) < versionAtRead) {
                 staleReads++;
-                stalestMs = Math.max(stalestMs, nowMs - replacedMs.get(version - 1));
+                stalestMs = Math.max(stalestMs, reply.endsWith("!") ? 0 : nowMs - replacedMs.get(versionAtRead - 1));
             }
-            finish();
+            return reply;
         }
 
-        private void load() {
+        private int ttlMs() {
+            int ms = Integer.parseInt(send(own, "pttl " + key).substring(1));
+            contradictions += ms == -2 || expiriesMs.contains(nowMs + ms) ? 0 : 1;
+            return ms;
+        }
+
+        private void query() {
             loads++;
-            version = visibleVersion;
-            next = Next.STORE;
+            loadedVersion = visibleVersion;
             int ms = random.nextInt(behaviour.loadMs() * 3 / 4, behaviour.loadMs() * 5 / 4 + 1);
-            wakeMs = nowMs + (random.nextInt(100) < behaviour.slowPercent() ? 15 * ms : ms);
+            wakeMs += random.nextInt(100) < behaviour.slowPercent() ? 15 * ms : ms;
+            if (random.nextInt(100) < behaviour.abandonedPercent()) {
+                next = behaviour.program().size() - 1;
+            }
+        }
+
+        /**
+         * The manual names what the contract does not cover: a writer's SET during a load that the shield caused, and
+         * deletes that follow two verifications in a row closely. Such a value counts only towards the stale reads.
+         */
+        private void store(String options) {
+            boolean isUncovered = behaviour.writesThrough() && isCausedByShield || verifications >= 2;
+            send(own, set(loadedVersion, isUncovered && loadedVersion < commits()) + options);
+            loadedMs = nowMs;
+            isLoading = false;
+            longestLoadMs = Math.max(longestLoadMs, nowMs - missedMs);
         }
 
         private void finish() {
             lockHolder = lockHolder == this ? null : lockHolder;
-            next = Next.READ;
-            wakeMs = nowMs + random.nextInt(2 * behaviour.pauseMs());
+            next = -1;
+            wakeMs = afterPause(1 + random.nextInt(2 * behaviour.pauseMs()));
         }
     }
 }

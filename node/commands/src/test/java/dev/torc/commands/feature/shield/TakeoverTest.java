@@ -89,6 +89,8 @@ class TakeoverTest {
         before.send("set p:1 v");
         takeOver();
         after.send("persist p:1");
+        assertThat(after.send("pttl p:1")).isEqualTo(":-1");
+        after.send("client no-touch on");
         assertThat(after.send("pttl p:1")).isEqualTo(":" + WITHIN_MS);
     }
 
@@ -102,6 +104,8 @@ class TakeoverTest {
         takeOver();
         after.send("get p:1");
         after.send("set p:1 v tags 1 t");
+        assertThat(after.send("pttl p:1")).isEqualTo(":-1");
+        after.send("client no-touch on");
         assertThat(after.send("pttl p:1")).isEqualTo(":2000");
     }
 

@@ -1,0 +1,216 @@
+package dev.torc.commands.feature.shield;
+
+import static dev.torc.commands.feature.shield.ShieldedServer.MISS;
+import static dev.torc.commands.feature.shield.ShieldedServer.WAITS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.shield.ShieldedServer.Connection;
+import dev.torc.store.FormatLevel;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The five invariants of the package's Javadoc, mostly with the commands that real libraries send. */
+class InvariantsTest {
+    private final ShieldedServer server = new ShieldedServer("p:* {p}:*");
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    /**
+     * The first is cachified: two readers miss together, and their values contain timestamps. A load's own deletes use
+     * up the key's initial credit of four rounds.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "B get p:1; 20; A set p:1 a# ex 600; B set p:1 b# ex 600, 2",
+        "20; B set p:1 a#; A set p:1 b#, 2",
+        "20; A set p:1 a#; A set p:1 b#; 300; A set p:1 c#, 2",
+        "20; A del p:1; A set p:1 a#, 5",
+        "20; A set p:1 a#; A del p:1; A set p:1 b#, 5",
+        "20; A set p:1 a#; A del p:1; A get p:1; A set p:1 b#, 5",
+        "20; B del p:1; A set p:1 a#, 5"
+    })
+    void aLoadThatTheShieldCausedJustifiesNoOther(String load, int roundsMax) {
+        int rounds = 0;
+        for (int read = 0; read < 100; read++) {
+            if (server.run("700; A get p:1").equals(MISS)) {
+                server.run(load.replace("#", Integer.toString(rounds++)));
+            }
+        }
+        assertThat(rounds).isBetween(1, roundsMax);
+    }
+
+    @Test
+    void aForgottenKeyIsStillVerifiedOnlyOnce() {
+        String stampede = "A get {p}:1; B get {p}:1; B set {p}:1 a; A set {p}:1 b; 3000";
+        server.run(stampede);
+        for (int i = 0; i < 20_000; i++) {
+            server.commands.run("get", "{p}:x" + i);
+        }
+        assertThat(server.run(stampede + "; C get {p}:1")).isEqualTo("b");
+    }
+
+    @Test
+    void aDeleteDuringTheVerificationStillCounts() {
+        server.run("A get p:1; A del p:1; A set p:1 v; A get p:1; A set p:1 v; 3000");
+        assertThat(server.run("A get p:1; A del p:1; A set p:1 old; 3000; A get p:1"))
+                .isEqualTo(MISS);
+    }
+
+    /** async-cache-dedupe refreshes a value whose TTL is low. */
+    @ParameterizedTest
+    @CsvSource({
+        "set p:1 v ex 600; A ttl p:1, :600",
+        "set p:1 v; A ttl p:1, :-1",
+        "set p:1 v ex 600 fresh 60000; A ttl p:1, :600",
+        "set p:1 v ex 600; A getex p:1 persist; A ttl p:1, :-1",
+        "set p:1 v; A persist p:1, :0",
+        "set p:1 v; A expire p:1 60 nx; A ttl p:1, :60",
+        "set p:1 v ex 600; A expire p:1 60 gt, :0",
+        "set p:1 v ex 600; A persist p:1; A ttl p:1, :-1",
+        "set p:1 v ex 600; A pexpire p:1 50; A pttl p:1, :50",
+        "set p:1 v ex 600; A set p:1 w keepttl; A ttl p:1, :600",
+        "set p:1 v ex 600; A msetex 1 p:1 w keepttl; A ttl p:1, :600",
+        "set p:1 1 ex 600; A incr p:1; A append p:1 0; A tag p:1 t; A ttl p:1, :600",
+        "set p:1 v ex 600; A copy p:1 p:2; A ttl p:2, :600",
+        "json.set p:1 $ 1 ex 600; A json.set p:1 $ 2; A ttl p:1, :600",
+        "memcached p:1 set_p:1_7_600_1 v; A memcached p:1 mg_p:1_t_f, HD t600 f7"
+    })
+    void clientsSeeTheTtlThatTheySet(String steps, String reply) {
+        assertThat(server.run("B del p:1; A get p:1; A " + steps)).isEqualTo(reply);
+        assertThat(server.run("2001; A exists p:1")).isEqualTo(":0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no-touch on", "capa proxy-reads-exact"})
+    void aToolThatCopiesKeysSeesTheDeadline(String option) {
+        assertThat(server.run("B del p:1; A set p:1 v; T client " + option + "; T pttl p:1"))
+                .isEqualTo(":2000");
+    }
+
+    @Test
+    void besideAnOlderServerTheDeadlineIsAPlainTtl() {
+        OlderServers.of(server.commands.server())
+                .replicas(new FormatLimit(FormatLevel.PROVISIONAL_MARKS - 1, "replica old"));
+        assertThat(server.run("B del p:1; A get p:1; A set p:1 v ex 600; A persist p:1; A pttl p:1"))
+                .isEqualTo(":2000");
+        assertThat(server.run("2001; A get p:1; A set p:1 v ex 600; A ttl p:1")).isEqualTo(":600");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A set # v", "A memcached # set_#_7_0_1 v"})
+    void aDumpHasNoMark(String store) {
+        String steps = "B del #; " + store + "; A dump #";
+        assertThat(server.run(steps.replace("#", "p:1"))).isEqualTo(server.run(steps.replace("#", "q:1")));
+        assertThat(server.run("2001; A exists p:1")).isEqualTo(":0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"del p:1", "invalidate match p:*", "invalidate tag t", "flushdb"})
+    void everyIndependentInvalidationPaysForAVerification(String invalidation) {
+        for (int i = 0; i < 20; i++) {
+            assertThat(server.run(
+                            "B " + invalidation + "; 100; A get p:1; 20; A set p:1 old tags 1 t; 5000; A strlen p:1"))
+                    .isEqualTo(":0");
+        }
+    }
+
+    @Test
+    void anInvalidationOfOtherKeysCostsNothing() {
+        assertThat(server.run("A get p:1; B invalidate match p:2*; 20; A set p:1 v; 5000; A get p:1"))
+                .isEqualTo("v");
+    }
+
+    @Test
+    void anOvertakenLoadThatOutlastsTheVerificationIsVerifiedToo() {
+        server.run("A get p:1; B del p:1; 2500; C get p:1; 20; C set p:1 new; 2500; C get p:1; 20; C set p:1 new");
+        assertThat(server.run("3000; A set p:1 old; 2001; C get p:1")).isEqualTo(MISS);
+    }
+
+    /** MediaWiki invalidates with a tombstone, which keeps out the values of a lagging database replica. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A set p:1 v ex 600; B set p:1 purged ex 11",
+                "B set p:1 v ex 600; A set p:1 purged ex 11",
+                "A set p:1 v ex 600; B set p:1 purged; B expire p:1 11",
+                "A set p:1 v ex 600; C set p:1 w ex 600; B set p:1 purged ex 11"
+            })
+    void aGuessLeavesATombstoneAlone(String steps) {
+        server.run("A get p:1; 20; " + steps);
+        for (int ms = 0; ms < 10_000; ms += 50) {
+            assertThat(server.run("50; A set p:1 old nx ex 600; A get p:1")).isEqualTo("purged");
+        }
+    }
+
+    private void loadWhileOthersWait(int readers, String value) {
+        assertThat(server.run("A get p:1")).isEqualTo(MISS);
+        List<Connection> crowd = Stream.generate(server::connect).limit(readers).toList();
+        crowd.forEach(reader -> assertThat(reader.send("get p:1")).isEqualTo(WAITS));
+        server.run("20; A set p:1 " + value + " ex 600");
+        assertThat(crowd).extracting(Connection::reply).containsOnly(value);
+    }
+
+    /** cacheops deletes only keys that it has stored, so a change during the first load sends no DEL. */
+    @Test
+    void aLoadThatOthersWaitedForIsVerifiedOnce() {
+        loadWhileOthersWait(1, "old");
+        server.run("2001");
+        loadWhileOthersWait(1, "new");
+        assertThat(server.run("60000; A get p:1")).isEqualTo("new");
+    }
+
+    @Test
+    void savedLoadsPayForAnEarlyReloadAfterAChange() {
+        server.run("B del p:1");
+        loadWhileOthersWait(10, "old");
+        assertThat(server.run("10; A get p:1")).isEqualTo(MISS);
+        assertThat(server.run("B get p:1")).isEqualTo("old");
+        assertThat(server.run("20; A set p:1 new; 1000; A get p:1")).isEqualTo("new");
+    }
+
+    @Test
+    void aFewOutliersDoNotWidenTheWindow() {
+        for (int i = 2; i < 6; i++) {
+            server.run("A get p:" + i + "; 25000; A set p:" + i + " v");
+        }
+        assertThat(server.run("B del p:1; A get p:1; A set p:1 old; 2001; A get p:1"))
+                .isEqualTo(MISS);
+    }
+
+    @Test
+    void theWindowGrowsWithSlowLoadsAndShrinksWithTime() {
+        for (int i = 0; i < 8; i++) {
+            server.run("A get p:" + i + "; 2500; A set p:" + i + " v");
+        }
+        assertThat(server.run("A shield list")).contains("window-ms :5000");
+        assertThat(server.run("60000; B del p:1; A get p:1; A set p:1 old; 2001; A get p:1"))
+                .isEqualTo(MISS);
+    }
+
+    @Test
+    void aSlowLoadThatBeganInTheWindowIsVerified() {
+        assertThat(server.run("B del p:1; A get p:1; 5000; A set p:1 old; 2001; A get p:1"))
+                .isEqualTo(MISS);
+        assertThat(server.run("5000; A set p:1 new; 60000; A get p:1")).isEqualTo("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json.set", "json.merge"})
+    void aLateDocumentDoesNotReplaceANewOne(String store) {
+        server.rules("p:* within 2000");
+        server.run("A json.get p:1; B del p:1" + "; C json.get p:1; C json.set p:1 $ {\"v\":2}".repeat(2));
+        assertThat(server.run("C json.get p:1 .v")).isEqualTo("2");
+        assertThat(server.run("A " + store + " p:1 $ {\"v\":1}; C json.get p:1"))
+                .isEqualTo(MISS);
+    }
+}
