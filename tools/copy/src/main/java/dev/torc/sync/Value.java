@@ -53,6 +53,7 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
         try (NativeBuffer bytes = NativeBuffer.copyOf(extension)) {
             Extension read = new Extension().read(bytes.address());
             read.retag(0);
+            read.withoutProvisionalMark();
             return HexFormat.of().formatHex(read.unique(read.unique()).toArray());
         }
     }

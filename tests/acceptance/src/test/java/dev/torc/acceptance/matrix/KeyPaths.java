@@ -16,9 +16,9 @@ final class KeyPaths {
         Server target = play.server();
         Searches.createIndexes(target);
         eachKey(play, source, row -> {
-            List<RespReply> replies = call(play, source, row, "PEXPIRETIME $; DUMP $");
+            List<RespReply> replies = call(play, source, row, Row.EXPIRY + "; DUMP $");
             if (replies.getLast().kind() == '$') {
-                String time = replies.getFirst().text().replace("-1", "0");
+                String time = replies.get(1).text().replace("-1", "0");
                 String payload = replies.getLast().text();
                 call(play, target, row, List.of(List.of("RESTORE", row.key(), time, payload, "ABSTTL")));
             }

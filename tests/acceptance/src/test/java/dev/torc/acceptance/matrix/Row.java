@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The life of one key, function, user or source's marks: its steps before, during and after a path. */
 final class Row {
+    /** Reads the real expiry time, which for a provisional value is its deadline. */
+    static final String EXPIRY = "CLIENT NO-TOUCH ON; PEXPIRETIME $; CLIENT NO-TOUCH OFF";
+
     /** The type, or null for an attribute of servers. */
     final @Nullable Type type;
 
@@ -32,7 +35,7 @@ final class Row {
         name = ((type == null ? "" : type.name() + "__") + attribute.name + (isEdited ? "__edited" : ""))
                 .replaceAll("\\W", "_");
         proof = steps(attribute.proof, seed);
-        look = Step.of(type == null ? attribute.reads : "TYPE $; PEXPIRETIME $; " + type.family().reads);
+        look = Step.of(type == null ? attribute.reads : "TYPE $; " + EXPIRY + "; " + type.family().reads);
         before.addAll(steps(attribute.first, seed));
         if (type != null) {
             before.add(build.withOptions(attribute.options));

@@ -80,6 +80,7 @@ public final class KeyFetch implements AutoCloseable {
     /** @param needsOffsets false makes all offsets 0; servers that forbid PSYNC often forbid ROLE, too */
     public KeyFetch(NodeClient source, boolean needsOffsets) throws IOException {
         this.needsOffsets = needsOffsets;
+        source.attempt("CLIENT", "NO-TOUCH", "ON"); // shows the deadlines of a shield's provisional values
         this.tellsExpiry = allows(source, "PEXPIRETIME", PROBE);
         boolean dumps = allows(source, "DUMP", PROBE);
         this.fieldsExpire = !dumps && allows(source, "HPEXPIRETIME", PROBE, "FIELDS", 1, PROBE);
