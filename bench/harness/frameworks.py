@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 from contextlib import asynccontextmanager, contextmanager
+from functools import cache
 from pathlib import Path
 
 from .server import ROOT, die_with_parent
@@ -33,6 +34,7 @@ PATTERNS = {
 NODE_LIBRARIES = {"Node": "ioredis"} | {name: name.lower() for name in ("bentocache", "Keyv", "cachified", "dedupe")}
 
 
+@cache
 def build(name, folder):
     """Fetches or compiles into a folder what an application needs, and returns the words that start it."""
     if name in NODE_LIBRARIES:
@@ -41,7 +43,15 @@ def build(name, folder):
         if not Path(folder, "node_modules").exists():
             subprocess.run(["npm", "ci", "--silent", "--ignore-scripts", "--prefer-offline"], cwd=folder, check=True)
         return ["node", shutil.copy(FOLDER / "with_node.js", folder), NODE_LIBRARIES[name]]
-    if name in ("Spring", "@CachePut"):
+    if name == "MediaWiki":
+        # Installing the packages would start a web server.
+        subprocess.run(["apt-get", "download", "-qq", "mediawiki", "mediawiki-classes"], cwd=folder, check=True)
+        for package in Path(folder).glob("mediawiki*.deb"):
+            subprocess.run(["dpkg", "-x", package, folder], check=True)
+        return ["php", FOLDER / "with_mediawiki.php", Path(folder, "usr/share/mediawiki")]
+    if name == "@CachePut":
+        return build("Spring", folder)
+    if name == "Spring":
         jdk = subprocess.check_output(["./torc", "--jdk"], cwd=ROOT, text=True).strip()
         jars = Path(folder, "classpath")
         maven = ["./mvnw", "-B", "-q", "-f", "bench/java", "dependency:build-classpath", f"-Dmdep.outputFile={jars}"]
@@ -57,7 +67,6 @@ def build(name, folder):
         "Laravel": ["php", FOLDER / "with_laravel.php"],
         "dogpile": [DEBIANS_PYTHON, "-B", FOLDER / "with_dogpile.py"],
         "Symfony": ["php", FOLDER / "with_symfony.php"],
-        "MediaWiki": ["php", FOLDER / "with_mediawiki.php", ROOT / ".torc/mediawiki/usr/share/mediawiki"],
         "cacheops": [DEBIANS_PYTHON, "-B", FOLDER / "with_cacheops.py"],
         "FETCH": [DEBIANS_PYTHON, "-B", FOLDER / "with_fetch.py"],
     }[name]

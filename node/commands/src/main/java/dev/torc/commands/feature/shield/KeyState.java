@@ -8,30 +8,36 @@ package dev.torc.commands.feature.shield;
  *
  * <pre>
  * state                     event                                       next state    credit
- * any but MISSING           an invalidation while the key is quiet      MISSING       +2
- * LOADING                   an invalidation                             OVERTAKEN
- * any other                 an invalidation while the key is busy       CLEARED
- * MISSING, DROPPED, CLEARED a miss                                      LOADING       +2 if CLEARED and quiet
- * any with a value          a miss at the end of the client's TTL       LOADING       +2
- * OVERTAKEN, after CLEARED  a SET for which several readers wait        unchanged     +1, for its drop
+ * NEW                       a miss                                      LOADING       starts at 2 + 2
+ * any other                 an ordinary miss                            LOADING       +2 if the key is quiet
  * PROVISIONAL, UNVERIFIED   a verification or an early reload           LOADING       -1
+ * DROPPED                   a miss                                      LOADING
+ * LOADING                   an invalidation                             OVERTAKEN
+ * DROPPED, any with a value an invalidation                             MISSING
+ * OVERTAKEN                 a SET that saves an unpaid stampede         unchanged     +1, for its drop
  * any                       the suspect SETs of one invalidation        DROPPED       -1
- * any                       a SET in an invalidation's window           PROVISIONAL   needs 1
+ * any                       a SET in an invalidation's window           PROVISIONAL   needs 1, or trust
  * any, unless forced        a doubtful SET with a long TTL              UNVERIFIED    needs 1
+ * any, if forced            such a SET that no miss accounts for        UNVERIFIED    needs 1 above the reserve
  * any                       any other SET                               FINAL
  * </pre>
  *
- * <p>Every forced round costs one credit, and only events that happen without a rule earn any. An invalidation of a
- * busy key earns nothing, because it may be a part of a forced load. So a key has at most two forced rounds per
- * independent event, one per stampede that it has saved, and its {@link #RESERVE}. Rules with options promise freshness
- * at any cost, and never run out.
+ * <p>Every forced round costs one credit, and only a miss that happens without a rule too earns any. A miss of a busy
+ * key earns nothing, because it may be a part of a forced load. So a key has at most two forced rounds per ordinary
+ * one, one per stampede that it has saved, and its {@link #RESERVE}.
+ *
+ * <p>An invalidation during a verification may be the loader's own, and must then not pay for the next one. But a client
+ * cannot tell a forced miss from another, and runs the same program for both. So after a round without an invalidation,
+ * the key {@linkplain #TRUSTED trusts} that invalidations come from writers, and each pays for its own verification.
+ *
+ * <p>Rules with options promise freshness at any cost, and verify without credit.
  */
 final class KeyState {
     private enum State {
-        /** Nobody has missed the key since an independent invalidation, or nothing is known of it. */
+        /** Nothing is known of the key. */
+        NEW,
+        /** Nobody has missed the key since an invalidation. */
         MISSING,
-        /** The key was invalidated soon after a SET, and nobody has missed it since. */
-        CLEARED,
         /** A reader has missed, and its SET is outstanding. */
         LOADING,
         /** Like LOADING, but the key has been invalidated since. */
@@ -62,15 +68,23 @@ final class KeyState {
 
     private static final int CREDIT_MAX = 7;
 
-    private State state = State.MISSING;
+    /** How many invalidations are trusted after a round without any. The limit covers keys whose loaders differ. */
+    private static final int TRUSTED = 16;
+
+    private State state = State.NEW;
     private int credit;
+    private int trust;
+
+    /** Whether no invalidation can have come from a load since the last miss of the quiet key. */
+    private boolean isUndisturbed;
+
     private boolean isForced;
     private long busyUntilMs;
 
     /** Until when a miss is the shield's doing. */
     private long owedUntilMs;
 
-    /** Whether the round began in CLEARED, and has not been credited for its saved loads. */
+    /** Whether the round followed an invalidation, and has earned nothing. */
     private boolean followsDelete;
 
     /** Whether the drops for the last invalidation are paid for. */
@@ -86,8 +100,10 @@ final class KeyState {
 
     /** Starts over, from a {@link #summary} or 0. */
     void reset(long summary) {
-        state = summary == 0 ? State.MISSING : State.UNVERIFIED;
+        state = summary == 0 ? State.NEW : State.UNVERIFIED;
         credit = summary == 0 ? RESERVE + EARNED : (int) (summary & CREDIT_MAX);
+        trust = 0;
+        isUndisturbed = false;
         owedUntilMs = summary;
         isForced = false;
         isDropping = false;
@@ -104,26 +120,29 @@ final class KeyState {
 
     /** @param dueMs when the reader's SET is expected at the latest */
     void missed(long dueMs, long nowMs) {
+        boolean isQuiet = isQuiet(nowMs);
+        if (isQuiet) {
+            trust = isUndisturbed && !isLoading() ? TRUSTED : trust;
+            isUndisturbed = true;
+        }
         if (nowMs < owedUntilMs) {
             isForced = true;
             if ((hasValue() || nowMs <= deadlineMs) && nowMs + SKEW_MS >= windowEndMs) {
                 spend();
                 clearDeadlines();
             }
-        } else if (hasValue() || state != State.MISSING && isQuiet(nowMs)) {
+        } else if (isQuiet && state != State.NEW) {
             earn();
         }
-        followsDelete = isLoading() ? followsDelete : state == State.CLEARED;
+        followsDelete = isLoading() ? followsDelete : state == State.MISSING && !isQuiet;
         state = isLoading() ? state : State.LOADING;
         busyUntilMs = Math.max(busyUntilMs, dueMs + QUIET_MS);
     }
 
     void invalidated(long atMs) {
-        if (state != State.MISSING && isQuiet(atMs)) {
-            earn();
-            state = State.MISSING;
-        } else if (state != State.MISSING) {
-            state = isLoading() ? State.OVERTAKEN : State.CLEARED;
+        isUndisturbed &= isQuiet(atMs) && !isLoading();
+        if (state != State.NEW) {
+            state = isLoading() && !isQuiet(atMs) ? State.OVERTAKEN : State.MISSING;
         }
         owedUntilMs = 0;
         isDropping = false;
@@ -152,12 +171,14 @@ final class KeyState {
         windowEndMs = Math.max(windowEndMs, endMs);
     }
 
-    /** Asks for a verification of this round's value. Returns false if the round is forced, and so gets none. */
-    boolean doubt(long endMs, long nowMs) {
-        if (!isForced && doubtEndMs < nowMs) {
+    /**
+     * Asks for a verification of this round's value. A forced round gets one only if it has had more SETs than misses,
+     * and the last ordinary miss has credit left.
+     */
+    void doubt(boolean isSurplus, long endMs, long nowMs) {
+        if ((!isForced || isSurplus && credit > RESERVE) && doubtEndMs < nowMs) {
             doubtEndMs = endMs;
         }
-        return !isForced;
     }
 
     /** @param isReloading whether a later load is under way, so that the round continues */
@@ -166,6 +187,7 @@ final class KeyState {
             spend();
         }
         isDropping = true;
+        isUndisturbed = false;
         doubtEndMs = 0;
         state = isReloading ? State.LOADING : State.DROPPED;
         owedUntilMs = nowMs + ttlMs;
@@ -183,6 +205,11 @@ final class KeyState {
      */
     long stored(ActiveRule rule, long ttlMs, boolean allowsGuess, long graceMs, long nowMs) {
         deadlineMs = windowEndMs < nowMs ? deadlineMs : Math.max(deadlineMs, windowEndMs + graceMs);
+        isUndisturbed &= state != State.MISSING;
+        if (credit == 0 && trust > 0 && deadlineMs >= nowMs) {
+            trust--;
+            credit++;
+        }
         boolean canPay = credit > 0 || !rule.isAdaptive();
         long endMs = 0;
         if (canPay && deadlineMs >= nowMs) {
@@ -227,7 +254,7 @@ final class KeyState {
     boolean drops(boolean isTooSoon, boolean isStraggler) {
         return canDrop()
                 && switch (state) {
-                    case MISSING, CLEARED, OVERTAKEN, DROPPED -> true;
+                    case NEW, MISSING, OVERTAKEN, DROPPED -> true;
                     case LOADING -> isTooSoon;
                     case PROVISIONAL -> isStraggler;
                     case UNVERIFIED, FINAL -> false;

@@ -31,8 +31,12 @@ public final class ProvisionalExpiry {
     /** Stores a client's string or JSON document, like {@link Partition#setExtended}. */
     public static void store(Call call, Key key, int type, long value, int length, long expireAtMs, long extension) {
         Partition partition = call.partition(key);
-        long realMs = limit(call, key, 0, extension, expireAtMs, true);
-        long marked = marked(call, extension, expireAtMs, realMs);
+        long realMs = expireAtMs;
+        long marked = 0;
+        if (extension != 0 || PartitionShield.of(partition) != null) {
+            realMs = limit(call, key, 0, extension, expireAtMs, true);
+            marked = marked(call, extension, expireAtMs, realMs);
+        }
         if (marked == 0) {
             partition.set(call.db(), key, type, 0, value, length, realMs, call.nowMs());
         } else {
@@ -42,6 +46,10 @@ public final class ProvisionalExpiry {
 
     /** Sets or removes a key's TTL for a client, without extending its deadline. Returns the record. */
     public static long set(Call call, Key key, long record, long expireAtMs) {
+        Partition partition = call.partition(key);
+        if (PartitionShield.of(partition) == null && Record.extension(record) == 0) {
+            return partition.setExpiry(call.db(), key, record, expireAtMs);
+        }
         long realMs = isProtected(record) && Record.hasExpiry(record)
                 ? limit(call, key, record, Record.extension(record), expireAtMs, false)
                 : expireAtMs;

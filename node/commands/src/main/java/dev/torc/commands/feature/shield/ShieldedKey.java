@@ -203,11 +203,11 @@ final class ShieldedKey {
         return misses + saved >= CROWD;
     }
 
-    /** Returns how long a verification takes if other readers should keep hitting meanwhile, or else 0. */
+    /** Returns how long other readers keep hitting during a verification. Any key may be hot by then. */
     long graceMs() {
-        return isHot() && rule.history.leadMs() > 0
-                ? rule.history.expectedMs(isTimed ? Math.min(loadedMs - beganMs, rule.windowMs()) : 0)
-                : 0;
+        long loadMs = isTimed && missedMs != 0 ? loadedMs - beganMs : 0;
+        boolean mayStampede = isHot() || loadMs > 0 && loadMs <= rule.windowMs();
+        return mayStampede && rule.history.leadMs() > 0 ? rule.history.expectedMs(Math.min(loadMs, rule.windowMs())) : 0;
     }
 
     /** Returns whether to run one of the later loads with which a stampede would have picked up a late commit. */

@@ -108,11 +108,12 @@ public final class ShieldedReads {
 
     /** Returns the expiry time that a client sees. Tools that copy or cache a value need its deadline. */
     public static long expireAtMs(Call call, long record) {
-        return ProvisionalMark.isOn(record)
+        long layout = Record.layout(record);
+        return Record.extension(record, layout) != 0
                         && !onlyObserves(call.client())
                         && Reader.proxyReads(call.client()) != ProxyReads.EXACT
                 ? ProvisionalMark.clientExpireAtMs(record)
-                : Record.expireAtMs(record);
+                : Record.expireAtMs(record, layout);
     }
 
     /** A proxy asks for the TTL of the hot keys that it tracks, precisely so that they can be refreshed early. */

@@ -116,14 +116,15 @@ public final class ShieldedStores {
         long takenOverMs = shield.takenOverMs(known.db, known.hash);
         boolean isInherited =
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
-        boolean isDoubted = (isContested || known.readers.hasAny() || isInherited)
-                && known.state.doubt(nowMs + known.rule.windowMs(), nowMs);
-        boolean undoesWrite = isContested
-                && known.loads.open(nowMs) == 0
+        boolean isSurplus = isContested && known.loads.open(nowMs) == 0;
+        if (isContested || known.readers.hasAny() || isInherited) {
+            known.state.doubt(isSurplus, nowMs + known.rule.windowMs(), nowMs);
+        }
+        boolean undoesWrite = isSurplus
                 && known.loads.isDoubted(nowMs)
                 && (known.readers.isLoader(Reader.idOf(call.client()))
                         || known.rule.rule().isStrict());
-        return !(isDoubted && undoesWrite && ttlMs > KeyState.SHORT_TTL_MS && known.state.canDrop());
+        return !(undoesWrite && ttlMs > KeyState.SHORT_TTL_MS && known.state.canDrop());
     }
 
     /** @param mayBeWrite whether the SET may be a writer's. Other regions must then forget their value all the same */

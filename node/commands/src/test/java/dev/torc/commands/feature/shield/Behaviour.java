@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
  * @param abandonedPercent the share of loads that send no SET
  * @param changeEveryMs the mean time between two commits, or 0 for none
  * @param lagMs how long after the writer's command a commit becomes visible
+ * @param restMs the break after each eight seconds of work
  */
 record Behaviour(
         Connections connections,
@@ -29,7 +30,8 @@ record Behaviour(
         int ttlMs,
         boolean writesThrough,
         int changeEveryMs,
-        int lagMs) {
+        int lagMs,
+        int restMs) {
     enum Connections {
         /** Each reader has its own. */
         DEDICATED,
@@ -57,7 +59,38 @@ record Behaviour(
 
     record Step(Action action, int thenPauseMs) {}
 
-    static Behaviour generate(SplittableRandom random) {
+    /** Returns an application that sends one SET per load, as most libraries do, and whose rows keep changing. */
+    static Behaviour usual(SplittableRandom random) {
+        boolean writesThrough = random.nextInt(4) == 0;
+        Connections connections = oneOf(random, Connections.values());
+        List<Action> actions = new ArrayList<>(oneOf(
+                random,
+                List.<Action>of(),
+                List.<Action>of(),
+                List.of(Action.RECHECK),
+                List.of(Action.LOCK, Action.RECHECK),
+                List.of(Action.EXISTS)));
+        boolean asksExistsFirst = actions.remove(Action.EXISTS);
+        actions.addAll(List.of(Action.QUERY, random.nextInt(4) == 0 ? Action.SET_NX : Action.SET));
+        return new Behaviour(
+                connections,
+                asksExistsFirst,
+                actions.stream().map(action -> new Step(action, 0)).toList(),
+                false,
+                random.nextBoolean(),
+                oneOf(random, 1, 4, 12, 30),
+                oneOf(random, 30, 200),
+                oneOf(random, 5, 20, 60),
+                oneOf(random, 0, 0, 2),
+                oneOf(random, 0, 0, 10),
+                oneOf(random, 5_000, 600_000),
+                writesThrough,
+                oneOf(random, 50, 500, 2_000, 5_000),
+                writesThrough ? 0 : oneOf(random, 0, 0, 5, 100),
+                0);
+    }
+
+    static Behaviour arbitrary(SplittableRandom random) {
         boolean writesThrough = random.nextInt(4) == 0;
         return new Behaviour(
                 oneOf(random, Connections.values()),
@@ -72,8 +105,9 @@ record Behaviour(
                 oneOf(random, 0, 0, 10),
                 oneOf(random, 5_000, 600_000),
                 writesThrough,
-                oneOf(random, 50, 500, 2_000, 5_000, 20_000, 0),
-                writesThrough ? 0 : oneOf(random, 0, 0, 5, 100));
+                oneOf(random, 50, 500, 2_000, 5_000, 20_000, 0, 0, 0),
+                writesThrough ? 0 : oneOf(random, 0, 0, 5, 100),
+                47_000);
     }
 
     /** Any commands around a query and a SET. No DEL follows the last SET, or nothing would be cached. */
@@ -85,8 +119,9 @@ record Behaviour(
         addAny(random, actions, Action.GET, Action.TTL, Action.SET, Action.SET_NX, Action.DEL);
         actions.add(oneOf(random, Action.SET, Action.SET, Action.SET, Action.SET_NX));
         addAny(random, actions, Action.GET, Action.EXISTS, Action.TTL, Action.SET, Action.EXPIRE);
+        int longPauseMs = oneOf(random, 50, 150, 600, 3_000);
         return actions.stream()
-                .map(action -> new Step(action, oneOf(random, 0, 0, 0, 0, 1, 10, 150)))
+                .map(action -> new Step(action, oneOf(random, 0, 0, 0, 0, 1, 10, 1 + random.nextInt(longPauseMs))))
                 .toList();
     }
 
@@ -99,6 +134,10 @@ record Behaviour(
     @SafeVarargs
     private static <T> T oneOf(SplittableRandom random, T... choices) {
         return choices[random.nextInt(choices.length)];
+    }
+
+    int longestQueryMs() {
+        return loadMs * 5 / 4 * (slowPercent > 0 ? 15 : 1);
     }
 
     boolean deletesWhileLoading() {

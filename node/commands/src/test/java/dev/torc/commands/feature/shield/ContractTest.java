@@ -6,20 +6,45 @@ import dev.torc.peers.Nightly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of a rule without options, for generated client programs. Each also runs on unshielded keys. */
+/**
+ * The contract of a rule without options, for generated client programs. No bound is read from the shield.
+ *
+ * <p><b>Cost.</b> Each ordinary round of loads pays for at most two forced ones, a drop and a verification. A
+ * {@link Ledger} checks that for every key at every miss. Usual applications run long enough for the sizes of their
+ * rounds to even out, so each must also load at most three times as often as its twin without a rule.
+ *
+ * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and stores
+ * it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot value is
+ * then served while one reader verifies it, for at most 1.5 L + 10 ms. If writers send no delete, the third invariant
+ * leaves a short TTL alone, which then takes the place of W.
+ *
+ * <p>The manual exempts three kinds of stale values, which count only towards the stale reads. Verifying the first two
+ * would break the first invariant, because a loader alone can send the same commands.
+ *
+ * <ul>
+ *   <li>A writer's SET has overtaken a load that the shield caused.
+ *   <li>The loaders delete their own key, and have used up the two rounds of the last evident writer's delete.
+ *   <li>The load has outlasted the window.
+ * </ul>
+ */
 class ContractTest {
-    private static final int QUICK_SEEDS = 100;
+    static final int WINDOW_MS = 2_000;
+
+    private static final int SHORT_TTL_MS = 30_000;
     private static final int SEEDS = Integer.getInteger("torc.seeds", 2_000);
-    private static final int RUN_MS = 120_000;
-    private static final int KEYS = 3;
+    private static final int QUICK_SEEDS = 60;
+
+    /** One in this many seeds also runs a usual application, which sends many more commands. */
+    private static final int USUAL_EVERY = 10;
 
     /** The time in which the next reader of a hot key arrives to refresh it. */
     private static final int SLACK_MS = 30;
+
+    private final List<String> breaches = new ArrayList<>();
+    private int savedStaleReads;
 
     @Test
     void costAndStalenessAreBounded() {
@@ -32,38 +57,65 @@ class ContractTest {
         check(QUICK_SEEDS, SEEDS);
     }
 
-    private static void check(int firstSeed, int endSeed) {
-        List<String> breaches = new ArrayList<>();
-        int plainStaleReads = 0;
-        int shieldedStaleReads = 0;
-        for (int seed = firstSeed; seed < endSeed; seed++) {
-            Behaviour behaviour = Behaviour.generate(new SplittableRandom(seed));
-            try (ShieldedServer server = new ShieldedServer("p:*")) {
-                List<SimulatedApplication> plain = keys(server, "q:", behaviour, seed);
-                List<SimulatedApplication> shielded = keys(server, "p:", behaviour, seed);
-                run(server, Stream.concat(plain.stream(), shielded.stream()).toList());
-                int loads = sum(shielded, key -> key.loads);
-                int plainLoads = sum(plain, key -> key.loads);
-                int stalestMs = max(shielded, key -> key.stalestMs);
-                int boundMs = stalenessBoundMs(behaviour, max(shielded, key -> key.longestLoadMs));
-                int contradictions = sum(shielded, key -> key.contradictions);
-                String outcome = "seed %d: %d loads for %d, stale for %d ms of %d, %d contradictions: %s"
-                        .formatted(seed, loads, plainLoads, stalestMs, boundMs, contradictions, behaviour);
-                System.out.println(outcome);
-                if (loads > loadsBound(behaviour, plainLoads) || stalestMs > boundMs || contradictions > 0) {
-                    breaches.add(outcome);
-                }
-                plainStaleReads += sum(plain, key -> key.staleReads);
-                shieldedStaleReads += sum(shielded, key -> key.staleReads);
-            }
-        }
+    private void check(int firstSeed, int endSeed) {
+        IntStream.range(firstSeed, endSeed).forEach(this::checkArbitraryProgram);
+        IntStream.range(firstSeed / USUAL_EVERY, endSeed / USUAL_EVERY).forEach(this::checkUsualApplication);
         assertThat(breaches).isEmpty();
-        assertThat(shieldedStaleReads).isLessThan(plainStaleReads);
+        assertThat(savedStaleReads).isPositive();
     }
 
-    private static void run(ShieldedServer server, List<SimulatedApplication> keys) {
-        for (int nowMs = 0; nowMs < RUN_MS; ) {
-            int nextMs = RUN_MS;
+    /** Runs three keys for two minutes. */
+    private void checkArbitraryProgram(int seed) {
+        Behaviour behaviour = Behaviour.arbitrary(new SplittableRandom(seed));
+        try (ShieldedServer server = new ShieldedServer("p:*")) {
+            List<SimulatedApplication> keys = IntStream.range(0, 3)
+                    .mapToObj(i -> new SimulatedApplication(server, "p:" + i, behaviour, seed * 3L + i))
+                    .toList();
+            run(server, keys, 120_000);
+            int loadMs = keys.stream().mapToInt(key -> key.longestLoadMs).max().orElseThrow();
+            int boundMs = behaviour.lagMs() + loadMs + lifeMs(behaviour, loadMs) + loadMs * 3 / 2 + 10;
+            for (int i = 0; i < keys.size(); i++) {
+                checkKey("seed " + seed + ", p:" + i + ", " + behaviour, keys.get(i), boundMs);
+            }
+        }
+    }
+
+    /** These loads end within the window of their change, so only one load adds to the staleness. */
+    private void checkUsualApplication(int seed) {
+        Behaviour behaviour = Behaviour.usual(new SplittableRandom(seed));
+        try (ShieldedServer server = new ShieldedServer("p:*")) {
+            SimulatedApplication plain = new SimulatedApplication(server, "q:1", behaviour, seed);
+            SimulatedApplication shielded = new SimulatedApplication(server, "p:1", behaviour, seed);
+            run(server, List.of(plain, shielded), 40_000);
+            String name = "usual seed " + seed + ", " + behaviour;
+            int loadMs = behaviour.longestQueryMs();
+            checkKey(name, shielded, lifeMs(behaviour, loadMs) + loadMs + SLACK_MS);
+            checkAtMost(name, "loads", shielded.loads, 3 * plain.loads);
+            savedStaleReads += plain.staleReads - shielded.staleReads;
+        }
+    }
+
+    /** Returns W, or the TTL that takes its place. */
+    private static int lifeMs(Behaviour behaviour, int loadMs) {
+        boolean isLeftAlone = behaviour.writesThrough() && behaviour.ttlMs() <= SHORT_TTL_MS;
+        return isLeftAlone ? behaviour.ttlMs() : Math.max(WINDOW_MS, 2 * loadMs);
+    }
+
+    private void checkKey(String name, SimulatedApplication key, int staleMsMax) {
+        checkAtMost(name, "unpaid rounds", key.ledger.debt, 0);
+        checkAtMost(name, "ms stale", key.stalestMs, staleMsMax);
+        checkAtMost(name, "contradictions", key.contradictions, 0);
+    }
+
+    private void checkAtMost(String name, String unit, int found, int bound) {
+        if (found > bound) {
+            breaches.add("%d %s, at most %d allowed: %s".formatted(found, unit, bound, name));
+        }
+    }
+
+    private static void run(ShieldedServer server, List<SimulatedApplication> keys, int runMs) {
+        for (int nowMs = 0; nowMs < runMs; ) {
+            int nextMs = runMs;
             for (SimulatedApplication key : keys) {
                 if (key.nextMs == nowMs) {
                     key.step(nowMs);
@@ -73,41 +125,5 @@ class ContractTest {
             server.commands.advance(nextMs - nowMs);
             nowMs = nextMs;
         }
-    }
-
-    /**
-     * Three times the loads, and each key's reserve of two rounds. A loader's own deletes spend all of the credit, and
-     * prolong each round by causing misses.
-     */
-    private static int loadsBound(Behaviour behaviour, int plainLoads) {
-        return (behaviour.deletesWhileLoading() ? 5 : 3) * plainLoads + 2 * KEYS * behaviour.readers();
-    }
-
-    /**
-     * The manual's bound: the lag, the stale load, the window, and the reload. Without a delete, a short TTL is left
-     * alone.
-     */
-    private static int stalenessBoundMs(Behaviour behaviour, int loadMs) {
-        int windowMs = Math.max(2_000, 2 * loadMs);
-        boolean isLeftAlone = behaviour.writesThrough() && behaviour.ttlMs() <= 30_000;
-        int pausesMs = behaviour.program().stream()
-                .mapToInt(Behaviour.Step::thenPauseMs)
-                .sum();
-        return behaviour.lagMs() + 2 * loadMs + (isLeftAlone ? behaviour.ttlMs() + pausesMs : windowMs + SLACK_MS);
-    }
-
-    private static List<SimulatedApplication> keys(
-            ShieldedServer server, String prefix, Behaviour behaviour, long seed) {
-        return IntStream.range(0, KEYS)
-                .mapToObj(i -> new SimulatedApplication(server, prefix + i, behaviour, seed * KEYS + i))
-                .toList();
-    }
-
-    private static int sum(List<SimulatedApplication> keys, ToIntFunction<SimulatedApplication> figure) {
-        return keys.stream().mapToInt(figure).sum();
-    }
-
-    private static int max(List<SimulatedApplication> keys, ToIntFunction<SimulatedApplication> figure) {
-        return keys.stream().mapToInt(figure).max().orElseThrow();
     }
 }

@@ -9,6 +9,7 @@ import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.shield.ShieldedServer.Connection;
 import dev.torc.store.FormatLevel;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,11 +33,14 @@ class InvariantsTest {
     @ParameterizedTest
     @CsvSource({
         "B get p:1; 20; A set p:1 a# ex 600; B set p:1 b# ex 600, 2",
-        "20; B set p:1 a#; A set p:1 b#, 2",
-        "20; A set p:1 a#; A set p:1 b#; 300; A set p:1 c#, 2",
+        "20; B set p:1 a#; A set p:1 b#, 3",
+        "20; A set p:1 a#; A set p:1 b#; 300; A set p:1 c#, 3",
         "20; A del p:1; A set p:1 a#, 5",
         "20; A set p:1 a#; A del p:1; A set p:1 b#, 5",
         "20; A set p:1 a#; A del p:1; A get p:1; A set p:1 b#, 5",
+        "20; A set p:1 a#; 900; A del p:1; A set p:1 b#, 5",
+        "5000; A del p:1; 5000; A set p:1 a#, 5",
+        "20; A set p:1 a#; A set p:1 b#; R torc missed p:1; A set p:1 c#; A set p:1 d#, 3",
         "20; B del p:1; A set p:1 a#, 5"
     })
     void aLoadThatTheShieldCausedJustifiesNoOther(String load, int roundsMax) {
@@ -64,6 +68,64 @@ class InvariantsTest {
         server.run("A get p:1; A del p:1; A set p:1 v; A get p:1; A set p:1 v; 3000");
         assertThat(server.run("A get p:1; A del p:1; A set p:1 old; 3000; A get p:1"))
                 .isEqualTo(MISS);
+    }
+
+    /** A writer whose period is just over the window meets every verification. */
+    @ParameterizedTest
+    @ValueSource(strings = {"10; B del p:1; 10; A set p:1 old", "20; A set p:1 v; B del p:1"})
+    void aWriterInStepWithTheVerificationsIsTrusted(String verification) {
+        server.run("B del p:1; A get p:1; 20; A set p:1 v");
+        for (int i = 0; i < 18; i++) {
+            assertThat(server.run("2100; A get p:1")).as("change %d", i).isEqualTo(MISS);
+            if (server.run(verification + "; A get p:1").equals(MISS)) {
+                server.run("20; A set p:1 old");
+            }
+        }
+    }
+
+    /** The limit is the trust of 16 invalidations, and a credit of four. */
+    @Test
+    void misplacedTrustRunsOut() {
+        server.run("B del p:1; A get p:1; 20; A set p:1 v");
+        aLoadThatTheShieldCausedJustifiesNoOther("20; A del p:1; A set p:1 a#", 20);
+    }
+
+    /** The writer may use the loader's connection of a pool. */
+    @ParameterizedTest
+    @ValueSource(strings = {"B set p:1 new; 20; A set p:1 old", "A set p:1 new; 20; B set p:1 old; 2001"})
+    void aVerificationDoesNotUndoAWritersSet(String race) {
+        loadWhileOthersWait(1, "v");
+        assertThat(server.run("5000; A get p:1; " + race + "; C get p:1")).isEqualTo(MISS);
+    }
+
+    /** Each of the two keys has a credit of four rounds. */
+    @Test
+    void keysThatOneLoadReplacesDoNotPayForEachOther() {
+        int loads = 0;
+        for (int read = 0; read < 1_000; read++) {
+            if (server.run("100; A get p:1").equals(MISS) || server.run("A get p:2").equals(MISS)) {
+                server.run("50; A del p:1 p:2; A mset p:1 head p:2 body");
+                loads++;
+            }
+        }
+        assertThat(loads).isBetween(1, 9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 1_000})
+    void aCrowdThatComesAfterTheLoadKeepsHittingDuringItsVerification(int loadMs) {
+        server.run("B del p:1; A get p:1; " + loadMs + "; A set p:1 v");
+        assertThat(server.run((2_001 - loadMs) + "; A get p:1")).isEqualTo(MISS);
+        assertThat(server.run(loadMs + "; B get p:1")).isEqualTo("v");
+        assertThat(server.run(loadMs + "; B strlen p:1")).as("if no SET comes").isEqualTo(":0");
+    }
+
+    @Test
+    void aBurstOfOutliersAmongManyLoadsDoesNotWidenTheWindow() {
+        IntStream.range(0, 8).forEach(i -> server.run("A get p:slow" + i));
+        IntStream.range(0, 1_000).forEach(i -> server.run("B get p:" + i + "; 10; B set p:" + i + " v"));
+        IntStream.range(0, 8).forEach(i -> server.run("A set p:slow" + i + " v"));
+        assertThat(server.run("A shield list")).endsWith("window-ms :2000");
     }
 
     /** async-cache-dedupe refreshes a value whose TTL is low. */

@@ -17,17 +17,19 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The readers, the writer and the database row of one key. They work in bursts, with long pauses. */
+/** The readers, the writer and the database row of one key. */
 final class SimulatedApplication {
     /** The key whose commands are printed, such as {@code p:0}. */
     private static final String TRACED = System.getProperty("torc.trace", "");
 
+    private static final Set<String> READS = Set.of("get", "exists", "pttl");
     private static final Set<String> ABSENT = Set.of(MISS, ":0", ":-2");
-    private static final int CYCLE_MS = 55_000;
     private static final int ACTIVE_MS = 8_000;
 
     /** When the application next does something. */
     int nextMs;
+
+    final Ledger ledger;
 
     int loads;
     int staleReads;
@@ -38,7 +40,7 @@ final class SimulatedApplication {
     /** How often GET missed a key that EXISTS had just found, or TTL reported a time that no client had set. */
     int contradictions;
 
-    /** The longest time from a miss to a SET of its program. */
+    /** The longest time from a miss to a write of its program. */
     int longestLoadMs;
 
     private final ShieldedServer server;
@@ -58,17 +60,16 @@ final class SimulatedApplication {
     private int nowMs;
     private @Nullable Caller lockHolder;
 
-    /** Until when the key would have a value without a rule. */
-    private int cachedUntilMs;
-
     /** When a program last sent a SET, and whether a reader has missed since. */
     private int loadedMs;
 
     private boolean isLoading;
-    private int deletedMs;
 
-    /** The verifications since the last delete that no load can have sent. */
-    private int verifications;
+    /** Whether a writer's delete has come that no load can have sent, and nothing has been stored since. */
+    private boolean hasEvidentWriter;
+
+    /** The forced rounds before the last miss that followed such a delete. */
+    private int settledRounds;
 
     private final Set<Integer> expiriesMs = new HashSet<>();
 
@@ -76,6 +77,7 @@ final class SimulatedApplication {
         this.server = server;
         this.key = key;
         this.behaviour = behaviour;
+        this.ledger = new Ledger(behaviour);
         this.random = new SplittableRandom(seed);
         this.ofWriter = random.split();
         this.ofOwnWriter = server.connect();
@@ -90,7 +92,7 @@ final class SimulatedApplication {
 
     private int afterPause(int pauseMs) {
         int atMs = nowMs + pauseMs;
-        return atMs % CYCLE_MS < ACTIVE_MS ? atMs : atMs + CYCLE_MS - ACTIVE_MS;
+        return atMs % (ACTIVE_MS + behaviour.restMs()) < ACTIVE_MS ? atMs : atMs + behaviour.restMs();
     }
 
     int commits() {
@@ -102,13 +104,14 @@ final class SimulatedApplication {
         if (nowMs == commitMs) {
             scheduleCommit();
             replacedMs.add(nowMs);
-            if (!behaviour.writesThrough()
-                    && !isLoading
-                    && nowMs - loadedMs > KeyState.QUIET_MS + 2L * Math.max(100, longestLoadMs)) {
-                verifications = 0;
+            if (behaviour.writesThrough()) {
+                send(ofOwnWriter, set(commits(), false));
+                ledger.writerStored(nowMs);
+            } else {
+                send(ofOwnWriter, "del " + key);
+                ledger.deleted(true);
+                hasEvidentWriter = !isLoading && nowMs - loadedMs > KeyState.QUIET_MS + 2L * longestLoadMs;
             }
-            send(ofOwnWriter, behaviour.writesThrough() ? set(commits(), false) : "del " + key);
-            cachedUntilMs = behaviour.writesThrough() ? cachedUntilMs : 0;
         }
         while (visibleVersion < commits() && replacedMs.get(visibleVersion) + behaviour.lagMs() <= nowMs) {
             visibleVersion++;
@@ -128,8 +131,7 @@ final class SimulatedApplication {
     }
 
     private int newTtlMs() {
-        cachedUntilMs = nowMs + behaviour.ttlMs();
-        expiriesMs.add(cachedUntilMs);
+        expiriesMs.add(nowMs + behaviour.ttlMs());
         return behaviour.ttlMs();
     }
 
@@ -140,10 +142,9 @@ final class SimulatedApplication {
     }
 
     private String observe(String request, String reply) {
-        if (request.startsWith("del")) {
-            deletedMs = nowMs;
-        } else if (!request.startsWith("set") && !request.startsWith("pexpire") && ABSENT.contains(reply)) {
-            verifications += !isLoading && nowMs < cachedUntilMs && nowMs - deletedMs > 1_000 ? 1 : 0;
+        if (READS.contains(request.split(" ", 2)[0]) && ABSENT.contains(reply)) {
+            ledger.missed(nowMs);
+            settledRounds = hasEvidentWriter ? ledger.forcedRounds : settledRounds;
             isLoading = true;
         }
         if (TRACED.equals(key)) {
@@ -174,7 +175,7 @@ final class SimulatedApplication {
         private int missedMs;
         private int versionAtRead;
         private int loadedVersion;
-        private boolean isCausedByShield;
+        private int round;
 
         void step() {
             if (next < 0) {
@@ -213,7 +214,7 @@ final class SimulatedApplication {
         private void beginProgram() {
             next = 0;
             missedMs = nowMs;
-            isCausedByShield = nowMs < cachedUntilMs;
+            round = ledger.round();
         }
 
         /** Returns whether the program continues with the next step. */
@@ -238,8 +239,16 @@ final class SimulatedApplication {
                 case EXISTS -> send(own, "exists " + key);
                 case TTL -> ttlMs();
                 case SET, SET_NX -> store(action == Action.SET_NX ? " nx" : "");
-                case EXPIRE -> send(own, "pexpire " + key + " " + newTtlMs());
-                case DEL -> send(own, "del " + key);
+                case EXPIRE -> {
+                    if (send(own, "pexpire " + key + " " + newTtlMs()).equals(":1")) {
+                        ledger.renewed(nowMs);
+                    }
+                    longestLoadMs = Math.max(longestLoadMs, nowMs - missedMs);
+                }
+                case DEL -> {
+                    send(own, "del " + key);
+                    ledger.deleted(false);
+                }
             }
             return true;
         }
@@ -256,6 +265,7 @@ final class SimulatedApplication {
             }
             reading = connection.waits() ? connection : null;
             if (connection.waits()) {
+                ledger.waited();
                 wakeMs = nowMs + 1;
                 return WAITS;
             }
@@ -284,13 +294,17 @@ final class SimulatedApplication {
             }
         }
 
-        /**
-         * The manual names what the contract does not cover: a writer's SET during a load that the shield caused, and
-         * deletes that follow two verifications in a row closely. Such a value counts only towards the stale reads.
-         */
+        /** Returns whether this load is one of the exceptions that {@link ContractTest} lists. */
+        private boolean isUncovered() {
+            return behaviour.writesThrough() && ledger.forcedRounds > 0 && (ledger.isForced() || behaviour.deletesWhileLoading())
+                    || behaviour.deletesWhileLoading() && ledger.forcedRounds - settledRounds >= 2
+                    || nowMs - missedMs > ContractTest.WINDOW_MS;
+        }
+
         private void store(String options) {
-            boolean isUncovered = behaviour.writesThrough() && isCausedByShield || verifications >= 2;
-            send(own, set(loadedVersion, isUncovered && loadedVersion < commits()) + options);
+            String reply = send(own, set(loadedVersion, isUncovered() && loadedVersion < commits()) + options);
+            ledger.loaderStored(round, !reply.equals(MISS), nowMs);
+            hasEvidentWriter = false;
             loadedMs = nowMs;
             isLoading = false;
             longestLoadMs = Math.max(longestLoadMs, nowMs - missedMs);
