@@ -206,7 +206,7 @@ final class ShieldedKey {
     /** Returns how long other readers keep hitting during a verification. Any key may be hot by then. */
     long graceMs() {
         long loadMs = isTimed && missedMs != 0 ? loadedMs - beganMs : 0;
-        boolean mayStampede = isHot() || loadMs > 0 && loadMs <= rule.windowMs();
+        boolean mayStampede = isHot() || !beganWithProbe && loadMs > 0 && loadMs <= rule.windowMs();
         return mayStampede && rule.history.leadMs() > 0 ? rule.history.expectedMs(Math.min(loadMs, rule.windowMs())) : 0;
     }
 
