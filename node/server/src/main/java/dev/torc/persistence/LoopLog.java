@@ -42,6 +42,11 @@ public final class LoopLog implements WriteLog {
         return snapshot == null || snapshot.hasRoom();
     }
 
+    @Override
+    public boolean isOff() {
+        return live.sink() == null && maker.underWay() == null && !backpressure.holdsWrites();
+    }
+
     /** Whether commands may fill the ring so far. They leave a quarter free for deletions by eviction and expiry. */
     private static boolean hasRoomFor(Journal journal, long bytes) {
         return journal.hasRoomFor(bytes) && journal.roomBytes() >= journal.ringBytes() / 4;

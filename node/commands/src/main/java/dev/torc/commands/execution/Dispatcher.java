@@ -177,12 +177,8 @@ public final class Dispatcher {
     private boolean finish(Client client, Verdict verdict, long nowMs) {
         memory.release();
         if (verdict instanceof Verdict.Refuse refusal) {
-            if (!(client.hosted() instanceof HostedClient hosted)) {
-                refuse(client, refusal);
-            } else if (HostedClient.isTemporary(refusal.error()) && hosted.retryLater()) {
+            if (!refuse(client, refusal)) {
                 return false;
-            } else {
-                refuse(client, HostedSessions.reword(refusal, hosted, call.spec()));
             }
         } else if (verdict instanceof Verdict.Wait || client.postponed()) {
             return false;
@@ -191,8 +187,20 @@ public final class Dispatcher {
         return true;
     }
 
+    /** Returns false if the client gets no error, because its session will retry the command. */
+    private boolean refuse(Client client, Verdict.Refuse refusal) {
+        if (!(client.hosted() instanceof HostedClient hosted)) {
+            replyWith(client, refusal);
+        } else if (HostedClient.isTemporary(refusal.error()) && hosted.retryLater()) {
+            return false;
+        } else {
+            replyWith(client, HostedSessions.reword(refusal, hosted, call.spec()));
+        }
+        return true;
+    }
+
     /** An error while queueing makes EXEC refuse all commands, and an error at EXEC ends the transaction. */
-    private void refuse(Client client, Verdict.Refuse refusal) {
+    private void replyWith(Client client, Verdict.Refuse refusal) {
         fastPath.close();
         boolean isExec = transactions.isExec(call.spec());
         String error = isExec && !refusal.isRouting()

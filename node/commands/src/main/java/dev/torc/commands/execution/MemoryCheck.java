@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Evicts to make room for a command, and refuses it with OOM if that fails. One per event loop. */
 final class MemoryCheck implements AdmissionCheck {
+    /** With this much free memory, all event loops can finish a batch of small writes without further checks. */
+    private static final long AMPLE_BYTES = 32 << 20;
+
     private final ServerState server;
     private final KeyspaceMemory memory;
     private final LatencyMonitor latencies;
@@ -36,7 +39,7 @@ final class MemoryCheck implements AdmissionCheck {
         if (!makeRoom(call, hash) && demand.memoryBytes() > 0) {
             return state.refuseUnlessFailingOver(call, context, Errors.OUT_OF_MEMORY.text());
         }
-        return call.spec().isWrite() && memory.maxmemory() != 0 ? Verdict.RUN : Verdict.RUN_REPEATS;
+        return call.spec().isWrite() && memory.isShortOf(AMPLE_BYTES) ? Verdict.RUN : Verdict.RUN_REPEATS;
     }
 
     /** Returns whether the command fits. Only the first call for a command evicts. */

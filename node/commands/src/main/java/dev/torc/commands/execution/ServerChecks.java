@@ -93,7 +93,7 @@ final class ServerChecks {
 
     /** Holds a write until there is room for it in the journal, and in the buffer of a running snapshot. */
     Verdict journal(Call call, long hash, Context context) {
-        if (!demand.writes()) {
+        if (!demand.writes() || log.isOff()) {
             return Verdict.RUN_REPEATS;
         }
         long bytes = demand.journalBytes();

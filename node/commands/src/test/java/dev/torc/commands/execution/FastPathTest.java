@@ -110,6 +110,14 @@ class FastPathTest {
     }
 
     @Test
+    void ampleMemoryCoversRepeatsOnlyUntilTheLimitChanges() {
+        commands.run("config", "set", "maxmemory", "1gb");
+
+        assertThat(batch("set a 1", "set b 1", "config set maxmemory 1", "set c 1"))
+                .startsWith("+OK\r\n+OK\r\n+OK\r\n-OOM");
+    }
+
+    @Test
     void aWriteWaitsWhenTheJournalHasNoRoomForIt() {
         commands.log(new WriteLog() {
             @Override

@@ -29,6 +29,11 @@ public interface WriteLog {
      */
     boolean hasRoomFor(long bytes);
 
+    /** Whether no journal or snapshot is being written and nothing holds writes, so that any batch has room. */
+    default boolean isOff() {
+        return false;
+    }
+
     /** Whether the server ends and its last snapshot is taken, so that there will be no room again. */
     boolean isComplete();
 
