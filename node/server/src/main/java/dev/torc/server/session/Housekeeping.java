@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
  * While there is work, connections get at least as much time between two slices. Records for snapshots are copied in
  * one such slice a turn.
  *
- * <p>A loop looks for work every 10 ms. Waking up costs more than looking, so of many loops the idle ones rest for up
- * to 100 ms, Redis's usual period. The first loop has the work that belongs to no partition, and rests only on a
- * replica, where nothing expires or is evicted.
+ * <p>A loop looks for work every 10 ms. Waking up costs more than looking, so an idle loop rests for up to 100 ms,
+ * Redis's usual period, unless a key expires sooner. During a pause, with an SSD, or above the memory limit, the first
+ * loop does not rest, and the others rest only if there are many.
  *
  * <p>Looking into every partition would flush the CPU caches each time. Quiet partitions therefore take turns, each
  * once in 100 ms. When one has work that the others are likely to have too, all are looked at.
@@ -128,10 +128,11 @@ final class Housekeeping implements LoopTask {
         if (!mayRest || sessions.isNeededSoon()) {
             return 0;
         }
-        boolean onlyFollows = keyspace.isHeld(Keyspace.Hold.REPLICA)
-                && keyspace.ssd() == null
-                && !context.server.pause().isOn(context.nowMs());
-        return onlyFollows ? TimeUnit.MILLISECONDS.toNanos(RESTING_TICK_MAX_MS) - TICK_NS : restNs;
+        boolean mustEvict =
+                !keyspace.isHeld(Keyspace.Hold.REPLICA) && keyspace.memory().isShortOf(0);
+        boolean isQuiet =
+                !mustEvict && keyspace.ssd() == null && !context.server.pause().isOn(context.nowMs());
+        return isQuiet ? TimeUnit.MILLISECONDS.toNanos(RESTING_TICK_MAX_MS) - TICK_NS : restNs;
     }
 
     /** Does a slice of all work but copying. Returns the time from its start to the next slice's. */

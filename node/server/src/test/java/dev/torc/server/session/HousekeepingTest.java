@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HousekeepingTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -33,6 +35,22 @@ class HousekeepingTest {
 
             keyspace.hold(Keyspace.Hold.REPLICA, false);
             await().atMost(PATIENCE).until(() -> keyspace.size() == 0);
+            await().atMost(PATIENCE).until(() -> restAfterRunNs(loop, housekeeping) > 0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CLIENT PAUSE 600000 WRITE", "CONFIG SET maxmemory-policy noeviction maxmemory 1"})
+    void aPrimaryStopsRestingAfter(String command) throws IOException {
+        try (RunningServer server = new RunningServer("event-loops 1");
+                TestClient client = server.connect()) {
+            EventLoop loop = server.server().transport().loops().getFirst();
+            LoopTask housekeeping = ((SessionFactory) server.server().sessions()).housekeeping(loop, 0, 1);
+            client.ask("SETRANGE key 1000000 value");
+            await().atMost(PATIENCE).until(() -> restAfterRunNs(loop, housekeeping) > 0);
+
+            client.ask(command);
+
             assertThat(restAfterRunNs(loop, housekeeping)).isZero();
         }
     }
