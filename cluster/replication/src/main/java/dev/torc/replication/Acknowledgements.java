@@ -40,11 +40,14 @@ final class Acknowledgements implements ReplyGate {
         reset();
     }
 
-    void require(List<String> each) {
-        if (!processes.equals(each)) {
-            processes = List.copyOf(each);
-            reset();
+    /** Returns whether the list has changed. */
+    boolean require(List<String> each) {
+        if (processes.equals(each)) {
+            return false;
         }
+        processes = List.copyOf(each);
+        reset();
+        return true;
     }
 
     /** Lets replies to writes leave until a deadline, by the monotonic clock and the one that counts sleep. */

@@ -313,8 +313,9 @@ public final class ClusterRole {
 
     /** Lets replies to writes wait until each of these processes has the write. */
     public void requireAcknowledgements(List<String> processes) {
-        gate.require(processes);
-        thread.submit(progress);
+        if (gate.require(processes) || inSync.areAsked() || (gate.wantReplicas() && !gate.isSafe(journalEnd()))) {
+            thread.submit(progress);
+        }
     }
 
     /** Names the processes of the replicas that a manager may promote. Invalidations wait for them. */
