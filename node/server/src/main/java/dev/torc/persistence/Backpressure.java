@@ -43,6 +43,7 @@ final class Backpressure {
     private volatile boolean repliesGivenUp;
 
     private long refusedSinceNs;
+    private boolean wasRefused;
 
     Backpressure(ServerState server) {
         this.server = server;
@@ -69,7 +70,8 @@ final class Backpressure {
             releaseWaiting();
         }
         long nowNs = server.nanoTime();
-        refusedSinceNs = refused ? refusedSinceNs : nowNs;
+        refusedSinceNs = refused && wasRefused ? refusedSinceNs : nowNs;
+        wasRefused = refused;
         repliesGivenUp = nowNs - refusedSinceNs > REFUSED_MAX_NS;
         if (repliesGivenUp) {
             synced();

@@ -7,14 +7,20 @@ import org.slf4j.Logger;
 
 /** The thread that writes the journal to disk. */
 final class JournalThread {
-    /** The longest wait. Longer ones are cut to it, so that a wake-up that came just before costs no more. */
+    /** The longest wait after recent work, because {@code afterRound} may have clients to release. */
     private static final long WAIT_MAX_NS = 50_000_000;
+
+    /** The longest wait once the journal has had nothing to do for this long. */
+    private static final long IDLE_NS = 1_000_000_000;
 
     private final Journal driven;
     private final Runnable afterRound;
     private final Logger log;
     private final Thread thread = Thread.ofPlatform().name("torc-journal").unstarted(this::run);
     private volatile boolean stopped;
+
+    /** Remembers a wake-up during a round, where waiting for a lock could consume the thread's permit. */
+    private volatile boolean woken;
 
     /** @param afterRound called by the thread after each round of writing */
     JournalThread(Journal driven, Runnable afterRound, Logger log) {
@@ -29,15 +35,19 @@ final class JournalThread {
 
     /** Wakes the thread to look for work; from any thread. */
     void wake() {
+        woken = true;
         LockSupport.unpark(thread);
     }
 
     private void run() {
         boolean refusing = false;
+        long busyNs = System.nanoTime();
         while (!stopped) {
+            woken = false;
+            long nowNs = System.nanoTime();
             long waitNs = WAIT_MAX_NS;
             try {
-                waitNs = driven.runOnce(System.nanoTime());
+                waitNs = driven.runOnce(nowNs);
                 afterRound.run();
             } catch (RuntimeException e) {
                 log.error("Error in the journal thread; continuing", e);
@@ -51,8 +61,12 @@ final class JournalThread {
                     log.warn("Journal can be written again, writes are accepted");
                 }
             }
+            if (waitNs != Long.MAX_VALUE) {
+                busyNs = nowNs;
+            }
             if (waitNs > 0) {
-                LockSupport.parkNanos(this, Math.min(waitNs, WAIT_MAX_NS));
+                boolean isIdle = !woken && nowNs - busyNs >= IDLE_NS;
+                LockSupport.parkNanos(this, isIdle ? IDLE_NS : Math.min(waitNs, WAIT_MAX_NS));
             }
         }
     }
