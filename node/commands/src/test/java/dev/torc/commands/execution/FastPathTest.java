@@ -110,11 +110,20 @@ class FastPathTest {
     }
 
     @Test
-    void ampleMemoryCoversRepeatsOnlyUntilTheLimitChanges() {
-        commands.run("config", "set", "maxmemory", "1gb");
+    void writesThatBeganWithAmpleMemoryEndAtMaxmemory() {
+        long limit = 40 << 20;
+        commands.keyspace().memory().maxmemory(limit);
+        String value = "v".repeat(4_000);
+        String replies = "";
+        for (int key = 0; key < 12_000; key += 30) {
+            replies = batch(Stream.iterate(key, i -> i + 1)
+                    .limit(30)
+                    .map(i -> "set " + i + " " + value)
+                    .toArray(String[]::new));
+        }
 
-        assertThat(batch("set a 1", "set b 1", "config set maxmemory 1", "set c 1"))
-                .startsWith("+OK\r\n+OK\r\n+OK\r\n-OOM");
+        assertThat(replies).startsWith("-OOM").doesNotContain("+OK");
+        assertThat(commands.keyspace().memory().usedBytesNow()).isBetween(limit * 99 / 100, limit * 101 / 100);
     }
 
     @Test
