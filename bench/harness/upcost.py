@@ -20,7 +20,7 @@ from .resp import Connection
 from .server import KINDS, Kind, kinds
 from .tls import Certificate
 
-TITLES = {"valkey": "Valkey with Sentinel", "up": "torc up", "sessions": "torc up --proxy sessions"}
+TITLES = {"valkey": "Valkey with Sentinel", "up": "torc up", "separate": "torc up, separate proxy"}
 ROUTES = ("primary's machine", "another machine")
 MODES = {1: "single", DEPTH: f"pipelines of {DEPTH}"}
 HAPROXY = Kind("haproxy", "haproxy", {})
@@ -54,7 +54,7 @@ class ThreeMachines:
         if name == "valkey":
             self._start_valkey(stack, lines, certificate)
         else:
-            flags = [f"--node={line}" for line in lines] + (["--proxy", "sessions"] if name == "sessions" else [])
+            flags = [f"--node={line}" for line in lines] + (["--proxy=sessions false"] if name == "separate" else [])
             self._start_torc(stack, flags, certificate)
         self.admins = [stack.enter_context(self.connect(port, self.admin_password)) for port in self.nodes]
         until("the JIT warm-up", lambda: all(info.get("warm") != "0" for info in self.infos("server")), 1)

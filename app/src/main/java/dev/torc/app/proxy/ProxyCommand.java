@@ -92,6 +92,10 @@ public final class ProxyCommand extends TerminalCommand {
         return all.subList(all.indexOf(command.name()) + 1, all.size());
     }
 
+    @Nullable Path configFile() {
+        return file == null ? config : file;
+    }
+
     ProxyOptions options() {
         return options;
     }
@@ -102,7 +106,7 @@ public final class ProxyCommand extends TerminalCommand {
         if (config != null && file != null) {
             throw terminal.wrongOption("--config " + config + " and " + file + " (expected: one file)");
         }
-        Path config = file == null ? this.config : file;
+        Path config = configFile();
         // A signal during the start must not be lost, because the files may have changed after they were read.
         CompletableFuture<ProxyServer> started = new CompletableFuture<>();
         Reloader.install(() -> reload(started.join(), config), LOG);

@@ -56,7 +56,7 @@ final class ProxyFile {
         }
     }
 
-    private static ProxyCommand parse(List<String> options) {
+    static ProxyCommand parse(List<String> options) {
         ProxyCommand command = new ProxyCommand();
         try {
             new CommandLine(command)

@@ -247,7 +247,7 @@ final class ProxyOptions {
             names = "--sessions",
             description =
                     "with --multi-slot: while there is one shard, give each client its own session at the primary, so that it sees a standalone server")
-    private boolean hostsSessions;
+    private @Nullable Boolean sessions;
 
     @Option(
             names = "--redis-version",
@@ -256,7 +256,7 @@ final class ProxyOptions {
     private String redisVersion = RedisVersion.TEXT;
 
     @Option(names = "--threads", paramLabel = "N", description = "event loops (default: one per CPU)")
-    private int threads = Runtime.getRuntime().availableProcessors();
+    private @Nullable Integer chosenThreads;
 
     @Option(
             names = "--memory",
@@ -399,6 +399,7 @@ final class ProxyOptions {
      * @throws IOException if a password file cannot be read
      */
     ProxySettings settings() throws IOException {
+        int threads = Objects.requireNonNullElse(chosenThreads, Runtime.getRuntime().availableProcessors());
         if (threads < 1 || clientsMax < 1 || megabytes < 16 || patienceMs < 0 || nodeTimeoutMs < 1 || requestsMax < 0) {
             throw new IllegalArgumentException(
                     "--threads, --maxclients, --memory, --patience, --node-timeout or --client-requests is too small"
@@ -415,8 +416,9 @@ final class ProxyOptions {
         }
         List<Tenant.Settings> all = tenants();
         LinkSettings links = links(all.stream().anyMatch(tenant -> tenant.password() == null));
+        boolean hostsSessions = Boolean.TRUE.equals(sessions);
         if (hostsSessions) {
-            checkSessions(all, links);
+            checkSessions(links);
         }
         ClientSettings clients = new ClientSettings(
                 new Tenants(all),
@@ -456,16 +458,26 @@ final class ProxyOptions {
         return new DiscoverySettings(port == 0 && tlsPort == 0 ? 0 : sentinelPort, sentinelName, node);
     }
 
-    /** Options win over the login in the address. */
-    private void checkSessions(List<Tenant.Settings> all, LinkSettings links) {
-        boolean hasOtherTenants = all.stream().anyMatch(tenant -> !tenant.name().equals(Tenant.DEFAULT));
-        if (hasOtherTenants
+    ProxyNeeds needs() {
+        // Inside a node, the proxy has that node's threads and outgoing certificates.
+        boolean needsOwnProcess = chosenThreads != null || nodeKeys != null || nodeTrusted != null;
+        return new ProxyNeeds(
+                Objects.requireNonNullElse(sessions, allowsMultiSlot && !excludesSessions() && !needsOwnProcess),
+                clientsMax);
+    }
+
+    private boolean excludesSessions() {
+        return tenants.stream().anyMatch(tenant -> !tenant.split(",", 2)[0].equals(Tenant.DEFAULT))
                 || nodeUser != null
                 || hotKeys > 0
                 || zone != null
                 || !pools.isEmpty()
                 || !nextRegions.isEmpty()
-                || !redisVersion.equals(RedisVersion.TEXT)) {
+                || !redisVersion.equals(RedisVersion.TEXT);
+    }
+
+    private void checkSessions(LinkSettings links) {
+        if (excludesSessions()) {
             throw new IllegalArgumentException(
                     "--sessions cannot be combined with named tenants, --node-user, --hot-keys, --zone, --pool, --next-region or --redis-version");
         }
@@ -475,6 +487,7 @@ final class ProxyOptions {
         }
     }
 
+    /** Options win over the login in the address. */
     private LinkSettings links(boolean hasAnonymousClients) throws IOException {
         ServerAddress named = nodes == null ? null : address("--server", nodes);
         return new LinkSettings(

@@ -19,6 +19,8 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
     private static final Pattern OWN_PASSWORD = Pattern.compile("^[\\s-]*(tenant[\\s=]+default\\s*,.*)?password-file");
 
     private static final int SENTINEL_DISTANCE = 20_000;
+    private static final int USUAL_MACHINES = 3;
+    private static final int MIN_NODE_CLIENTS = 10_000;
 
     String managerPassword() {
         return credentials.secret().managerPassword(generation);
@@ -26,8 +28,7 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
 
     /** Whether clients have their own sessions, and the proxy runs in the node's process to save them a socket hop. */
     boolean hostsSessions() {
-        return overridden(List.of(), options.proxyOptions).stream()
-                .anyMatch(Set.of("--sessions", "--sessions=true")::contains);
+        return options.proxyNeeds().hostsSessions();
     }
 
     List<String> manager(int id, PeerList peers) {
@@ -57,7 +58,8 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                 "--cluster-password-file=" + directory.managerPassword(),
                 "--node-password-file=" + directory.adminPassword(),
                 "--memory=" + (new MemoryPlan(options).proxyBytes() >> 20),
-                "--multi-slot"));
+                "--multi-slot",
+                "--sessions=" + hostsSessions()));
         words.add("--own-node=" + self.at(self.nodePort()));
         if (self.port() + SENTINEL_DISTANCE <= 65_535) {
             words.add("--sentinel-port=" + (self.port() + SENTINEL_DISTANCE));
@@ -98,6 +100,11 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                         managerPassword(),
                         peers.managers(),
                         self.host());
+        if (hostsSessions()) {
+            // The primary has the sessions of all machines.
+            long machines = Math.max(USUAL_MACHINES, options.check().current().size());
+            text += "maxclients " + Math.clamp(machines * options.proxyNeeds().maxClients(), MIN_NODE_CLIENTS, Integer.MAX_VALUE) + "\n";
+        }
         if (credentials.spareSecret().orElse(null) instanceof Secret spare) {
             text += "cluster-extra-password " + spare.managerPassword(generation) + "\n";
             if (options.nodeSettings.stream().noneMatch(line -> line.matches("(?is)\\s*requirepass\\s.*"))) {
@@ -142,7 +149,7 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
     }
 
     /** Adds options that are written as "name value", and removes the defaults with the same names. */
-    private static List<String> overridden(List<String> defaults, List<String> lines) {
+    static List<String> overridden(List<String> defaults, List<String> lines) {
         List<String> own = lines.stream()
                 .map(line -> "--" + line.strip().replaceFirst("^--", "").replaceFirst("[\\s=]+", "="))
                 .toList();

@@ -92,6 +92,9 @@ final class Machine {
             notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump
                     + "' loads it into the running cluster.");
         }
+        if (!options.proxyNeeds().hostsSessions()) {
+            notices.log("Because of --proxy, the proxy runs as a separate process, and its clients share connections instead of having sessions.");
+        }
         Peer first = membership.peers().current().getFirst();
         Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));
         InetAddress bind = likely.isLoopback() ? InetAddress.getByName(likely.host()) : null;

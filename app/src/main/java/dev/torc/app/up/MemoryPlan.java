@@ -10,8 +10,11 @@ import dev.torc.terminal.Quantity;
 record MemoryPlan(UpOptions options) {
     private static final long MB = 1 << 20;
 
-    /** The four JVMs under load, with the files that they share counted once. */
-    private static final long JVMS_BYTES = 380 * MB;
+    /** The supervisor's, manager's and node's JVMs under load, with the files that they share counted once. */
+    private static final long JVMS_BYTES = 332 * MB;
+
+    /** A proxy inside the node gets this for its buffers, so the room for data is the same either way. */
+    private static final long PROXY_JVM_BYTES = 48 * MB;
 
     private static final long MIN_MEMORY_BYTES = 900 * MB;
 
@@ -44,7 +47,7 @@ record MemoryPlan(UpOptions options) {
         int cores = Runtime.getRuntime().availableProcessors();
         long youngBytes =
                 memoryBytes() <= SMALL_MEMORY_BYTES ? 0 : Math.min(cores * YOUNG_BYTES_PER_CORE, memoryBytes() / 32);
-        long bufferBytes = proxyBytes()
+        long bufferBytes = proxyTotalBytes()
                 + settings.network.networkMemory.longValue()
                 + 2 * settings.replication.backlogSize.longValue();
         new MemoryNeed(settings, cores, youngBytes).leaveForData(memoryBytes(), JVMS_BYTES + bufferBytes);
@@ -65,6 +68,10 @@ record MemoryPlan(UpOptions options) {
     }
 
     long proxyBytes() {
-        return Math.clamp(memoryBytes() / 16, 64 * MB, 512 * MB);
+        return proxyTotalBytes() - (options.proxyNeeds().hostsSessions() ? 0 : PROXY_JVM_BYTES);
+    }
+
+    private long proxyTotalBytes() {
+        return PROXY_JVM_BYTES + Math.clamp(memoryBytes() / 16, 64 * MB, 512 * MB);
     }
 }

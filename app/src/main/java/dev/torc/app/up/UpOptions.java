@@ -1,5 +1,8 @@
 package dev.torc.app.up;
 
+import dev.torc.app.proxy.ProxyNeeds;
+import dev.torc.terminal.Problem;
+import java.io.IOException;
 import dev.torc.terminal.Quantity;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +98,7 @@ final class UpOptions {
     @Option(
             names = "--proxy",
             paramLabel = "OPTION",
-            description = "an option of 'torc proxy', such as 'memcached-port 11211'; repeatable")
+            description = "an option of 'torc proxy', such as 'memcached-port 11211' or 'sessions false'; repeatable")
     List<String> proxyOptions = List.of();
 
     @Option(
@@ -106,6 +109,8 @@ final class UpOptions {
 
     @Option(names = "--verbose", description = "print all log lines, not only warnings")
     boolean isVerbose;
+
+    private @Nullable ProxyNeeds proxyNeeds;
 
     /** Continues a list only across a comma, so that an option without its dashes does not add peers. */
     static final class CommaList implements IParameterConsumer {
@@ -153,6 +158,22 @@ final class UpOptions {
                 .filter(peer -> !peer.isBlank())
                 .map(peer -> Peer.parse(peer, port))
                 .toList());
+    }
+
+    /**
+     * Evaluates {@code --proxy} only once, because a file that it names may change while the processes run.
+     *
+     * @throws IllegalArgumentException if an option is invalid
+     */
+    synchronized ProxyNeeds proxyNeeds() {
+        if (proxyNeeds == null) {
+            try {
+                proxyNeeds = ProxyNeeds.of(Configuration.overridden(List.of("--multi-slot"), proxyOptions));
+            } catch (IOException | IllegalArgumentException e) {
+                throw new IllegalArgumentException("--proxy: " + Problem.of(e), e);
+            }
+        }
+        return proxyNeeds;
     }
 
     boolean hasTls() {

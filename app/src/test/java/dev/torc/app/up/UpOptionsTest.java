@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import java.util.List;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -43,5 +45,29 @@ class UpOptionsTest {
     @Test
     void toolsTakeTheLastOfARepeatedOption() throws IOException {
         assertThat(OptionsFile.parse("file", "--port=7000", "--port=8000").port).isEqualTo(8000);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            memcached-port 11211          | true
+            tenant default, clients=10    | true
+            hot-keys 0                    | true
+            sessions                      | true
+            sessions false                | false
+            tenant batch,password-file=/p | false
+            hot-keys 100                  | false
+            zone a                        | false
+            node-user proxy               | false
+            pool old=a:6379               | false
+            next-region a:6380            | false
+            redis-version 7.2.4           | false
+            threads 2                     | false
+            node-tls-keys /keys           | false
+            """)
+    void sessionsAreOnUnlessAnOptionNeedsASeparateProxy(String line, boolean expected, @TempDir Path directory)
+            throws IOException {
+        for (String option : List.of(line, "config " + Files.writeString(directory.resolve("proxy.conf"), line))) {
+            assertThat(OptionsFile.parse("file", "--proxy", option).proxyNeeds().hostsSessions()).isEqualTo(expected);
+        }
     }
 }

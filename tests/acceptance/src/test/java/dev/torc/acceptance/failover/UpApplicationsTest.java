@@ -47,12 +47,21 @@ class UpApplicationsTest {
     }
 
     @Test
-    void withSessionsTheNodeServesTheApplicationPort(@TempDir Path other) throws Exception {
-        try (UpProcess machine = new UpProcess(other, "--proxy=sessions");
+    void aSeparateProxyServesJobQueuesToo(@TempDir Path other) throws Exception {
+        try (UpProcess machine = new UpProcess(other, "--proxy=sessions false");
                 JobQueue celery = JobQueue.celery(other, machine.database(0));
                 RespConnection client = new RespConnection(TestCluster.HOST, machine.port, 60_000)) {
             celery.awaitJobs();
             celery.finish();
+            client.expect("AUTH", UpProcess.PASSWORD);
+            assertThat(client.call("INFO", "server").text()).contains("torc_role:proxy");
+            assertKeysOfAnySlotsWorkTogether(machine, other);
+        }
+    }
+
+    @Test
+    void theNodeServesTheApplicationPort() throws IOException {
+        try (RespConnection client = new RespConnection(TestCluster.HOST, up.port, 60_000)) {
             client.expect("AUTH", UpProcess.PASSWORD);
             assertThat(client.call("INFO", "server").text())
                     .contains("redis_mode:standalone")
@@ -65,6 +74,10 @@ class UpApplicationsTest {
 
     @Test
     void keysOfAnySlotsWorkTogetherAsOnOneRedis() throws IOException {
+        assertKeysOfAnySlotsWorkTogether(up, home);
+    }
+
+    private static void assertKeysOfAnySlotsWorkTogether(UpProcess machine, Path directory) throws IOException {
         List<List<String>> commands = Stream.of("""
                 SELECT 5; WATCH a b; WATCH c; MULTI; SET a 1; MSETNX b 2 c 3; PUBLISH news 1; DBSIZE; EXEC; RENAME c w_b;
                 RPUSH list a b; SORT list BY w_* GET *; BRPOP none list 1; EVAL return(redis.call('MGET','a','b')) 0;
@@ -72,9 +85,9 @@ class UpApplicationsTest {
                 MULTI; FLUSHDB; SET d 1; EXEC; EVAL return(redis.call('KEYS','*')) 0""".split(";", -1))
                 .map(command -> List.of(command.strip().split(" ")))
                 .toList();
-        try (RedisServer redis = RedisServer.start(home);
+        try (RedisServer redis = RedisServer.start(directory);
                 RespConnection oracle = new RespConnection(TestCluster.HOST, redis.port(), 60_000);
-                RespConnection torc = new RespConnection(TestCluster.HOST, up.port, 60_000)) {
+                RespConnection torc = new RespConnection(TestCluster.HOST, machine.port, 60_000)) {
             torc.expect("AUTH", UpProcess.PASSWORD);
             assertThat(torc.callAll(commands)).isEqualTo(oracle.callAll(commands));
         }

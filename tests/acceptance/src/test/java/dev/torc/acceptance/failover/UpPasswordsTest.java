@@ -1,5 +1,7 @@
 package dev.torc.acceptance.failover;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.UpProcess;
@@ -21,14 +23,16 @@ class UpPasswordsTest {
     @TempDir
     private Path home;
 
-    @Test
-    void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled() throws Exception {
-        Path tenant = Files.writeString(home.resolve("tenant"), "for-the-tenant");
-        try (UpProcess up = new UpProcess(home, "--proxy=tenant batch,password-file=" + tenant);
+    /** A named tenant requires the separate proxy. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled(boolean hasSessions) throws Exception {
+        Path file = Files.writeString(home.resolve("for the proxy"), hasSessions ? "slow 200" : "for-the-tenant");
+        try (UpProcess up = new UpProcess(home, "--proxy=" + (hasSessions ? "config " : "tenant batch,password-file=") + file);
                 RespConnection admin = connect(up.port + 1)) {
             admin.expect("AUTH", adminPassword());
             admin.expect("ACL", "SETUSER", "default", "-flushall");
-            rotate(up, tenant);
+            rotate(up, file);
 
             admin.expect("ACL", "SETUSER", "default", "resetpass", ">chosen");
             assertThat(opens(up.port, "chosen")).isTrue();
@@ -37,7 +41,8 @@ class UpPasswordsTest {
                 client.expect("HELLO", "3", "AUTH", "default", "chosen");
                 client.expect("SET", "a", "1");
                 assertThat(client.call("FLUSHALL").text()).contains("NOPERM");
-                assertThat(client.call("ACL", "LIST").text()).contains("not served by the proxy");
+                // The new password is also the nodes' own, which a session accepts for administration.
+                assertThat(client.call("ACL", "LIST").toString()).contains(hasSessions ? "user default on" : "not served by the proxy");
             }
 
             admin.expect("ACL", "SETUSER", "shop", "on", ">secret", "~*", "+@all");
@@ -51,7 +56,7 @@ class UpPasswordsTest {
         }
     }
 
-    private void rotate(UpProcess up, Path tenant) throws IOException {
+    private void rotate(UpProcess up, Path proxyFile) throws IOException {
         String oldAdmin = adminPassword();
         Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines", StandardOpenOption.APPEND);
         Files.writeString(home.resolve("password"), "\nnext", StandardOpenOption.APPEND);
@@ -63,15 +68,15 @@ class UpPasswordsTest {
         assertThat(opens(up.port + 1, oldAdmin)).isTrue();
         assertThat(opens(up.port, UpProcess.PASSWORD)).isTrue();
 
-        Path hidden = Files.move(tenant, home.resolve("hidden"));
+        Path hidden = Files.move(proxyFile, home.resolve("hidden"));
         Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines");
         Files.writeString(home.resolve("password"), "next");
         TestCluster.await("the proxy rejects the reload")
                 .until(() -> problems().contains("The proxy keeps its previous"));
-        assertThat(problems()).contains(tenant.toString(), "have yet to load");
+        assertThat(problems()).contains(proxyFile.toString(), "have yet to load");
         assertThat(opens(up.port, UpProcess.PASSWORD)).isTrue();
 
-        Files.move(hidden, tenant);
+        Files.move(hidden, proxyFile);
         TestCluster.await("the rotation is reported as done")
                 .until(() -> problems().isEmpty());
         assertThat(opens(up.port + 1, oldAdmin)).isFalse();

@@ -175,10 +175,14 @@ final class UpOperationsRun {
     }
 
     private void freeze(String one) throws Exception {
-        ProcessHandle child = machines.children(one).get(random.nextInt(3));
-        machines.run(one, "kill -STOP " + child.pid());
-        hosts.await("the frozen process is killed", () -> !child.isAlive());
-        machines.awaitLine(one, "is frozen");
+        List<ProcessHandle> children = machines.children(one);
+        for (ProcessHandle child : children) {
+            machines.run(one, "kill -STOP " + child.pid());
+        }
+        operator.awaitHealth(one, 503);
+        hosts.await("the frozen processes are killed", () -> children.stream().noneMatch(ProcessHandle::isAlive));
+        machines.awaitLine(one, "The node is frozen");
+        machines.awaitLine(one, "The manager is frozen");
     }
 
     private void wipe(String one, List<String> two) throws Exception {
