@@ -67,6 +67,9 @@ public final class SetCommand {
             Declaration.of(call).keyChanged();
         }
         if (!stores) {
+            if (record == 0) {
+                ShieldedStores.foundNothing(call, key);
+            }
             return false;
         }
         boolean keepsTtl = Options.has(options, Options.KEEP_TTL) && record != 0;

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.memcached;
 
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
 import dev.torc.commands.feature.survey.EditSampler;
@@ -99,6 +100,8 @@ final class TextRequests {
                 && verb != Verb.PREPEND
                 && (verb == Verb.CAS || x.keepsData(x.expireAtMs(x.request.exptime())))) {
             x.store(x.call().address(3), x.call().length(3), x.request.clientFlags(), x.request.exptime());
+        } else if (!stored && !exists) {
+            ShieldedStores.foundNothing(x.call(), x.key());
         }
         reply(x, stored ? STORED : verb != Verb.CAS ? NOT_STORED : exists ? EXISTS : NOT_FOUND);
     }

@@ -18,7 +18,7 @@ package dev.torc.commands.feature.shield;
  * any                       the suspect SETs of one invalidation        DROPPED       -1
  * any                       a SET in an invalidation's window           PROVISIONAL   needs 1, or trust
  * any, unless forced        a doubtful SET with a long TTL              UNVERIFIED    needs 1
- * any, if forced            such a SET that no miss accounts for        UNVERIFIED    needs 1 above the reserve
+ * any, if forced            such a SET, after signs of a writer         UNVERIFIED    needs 1 above the reserve
  * any                       any other SET                               FINAL
  * </pre>
  *
@@ -172,11 +172,11 @@ final class KeyState {
     }
 
     /**
-     * Asks for a verification of this round's value. A forced round gets one only if it has had more SETs than misses,
-     * and the last ordinary miss has credit left.
+     * Asks for a verification of this round's value. A forced round gets one only if it shows signs of a writer, and the
+     * last ordinary miss has credit left.
      */
-    void doubt(boolean isSurplus, long endMs, long nowMs) {
-        if ((!isForced || isSurplus && credit > RESERVE) && doubtEndMs < nowMs) {
+    void doubt(boolean suggestsWriter, long endMs, long nowMs) {
+        if ((!isForced || suggestsWriter && credit > RESERVE) && doubtEndMs < nowMs) {
             doubtEndMs = endMs;
         }
     }
@@ -294,6 +294,11 @@ final class KeyState {
 
     boolean isOvertaken() {
         return state == State.OVERTAKEN;
+    }
+
+    /** Returns whether the last invalidation has already cost a drop. */
+    boolean isDropping() {
+        return isDropping;
     }
 
     boolean isDropped() {

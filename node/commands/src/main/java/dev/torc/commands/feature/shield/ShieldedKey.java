@@ -50,8 +50,10 @@ final class ShieldedKey {
 
     private int saved;
 
-    /** When the round's first SET came. */
+    /** When the round's first SET came, and how long after its first miss; 0 if unknown. */
     private long loadedMs;
+
+    private long loadMs;
 
     /** The digest of the last value that was kept. */
     long digest;
@@ -76,6 +78,7 @@ final class ShieldedKey {
         db = itsDb;
         hash = itsHash;
         missedMs = 0;
+        loadMs = 0;
         overtakenMs = 0;
         misses = 0;
         saved = 0;
@@ -109,6 +112,13 @@ final class ShieldedKey {
         }
         missedMs = nowMs;
         state.missed(nowMs + rule.history.expectedMs(0), nowMs);
+    }
+
+    /** Called when a client finds no value to delete or replace. During a forced load, the shield has misled it. */
+    void hiddenFromWriter(long nowMs) {
+        if (state.isForced() && state.isLoading() && !beganWithProbe) {
+            state.doubt(true, nowMs + rule.windowMs(), nowMs);
+        }
     }
 
     void readerWaits() {
@@ -155,6 +165,7 @@ final class ShieldedKey {
         LoadHistory history = rule.history;
         long ms = nowMs - beganMs;
         loadedMs = nowMs;
+        loadMs = isTimed ? ms : loadMs;
         boolean isOverdue = readers.isFruitless() || ms >= history.longestMs();
         if (!isTimed
                 || ms > (isRefreshing ? rule.windowMs() : LoadHistory.LOAD_MS_MAX) // a reader may ignore an early miss
@@ -178,12 +189,16 @@ final class ShieldedKey {
         return state.drops(isReloading(nowMs), mayDiffer && loads.open(nowMs) <= 1 && !isHot());
     }
 
-    /** Returns whether a SET now would be an overtaken load's, while a later load is under way. */
+    /**
+     * Returns whether a SET now would be an overtaken load's, while a later load is under way. After one drop, a mistake
+     * would cost a round that nothing has paid for, so the invalidation must have overtaken a crowd.
+     */
     boolean isReloading(long nowMs) {
         return state.isLoading()
                 && !state.isOvertaken()
+                && (!state.isDropping() || loads.outdated(nowMs) >= CROWD)
                 && isTooSoonAfter(beganMs, nowMs)
-                && nowMs <= overtakenMs + rule.history.expectedMs(0);
+                && nowMs <= overtakenMs + Math.min(rule.history.expectedMs(0), loadMs * 5 / 4);
     }
 
     private boolean isTooSoonAfter(long missMs, long nowMs) {
@@ -205,7 +220,6 @@ final class ShieldedKey {
 
     /** Returns how long other readers keep hitting during a verification. Any key may be hot by then. */
     long graceMs() {
-        long loadMs = isTimed && missedMs != 0 ? loadedMs - beganMs : 0;
         boolean mayStampede = isHot() || !beganWithProbe && loadMs > 0 && loadMs <= rule.windowMs();
         return mayStampede && rule.history.leadMs() > 0 ? rule.history.expectedMs(Math.min(loadMs, rule.windowMs())) : 0;
     }

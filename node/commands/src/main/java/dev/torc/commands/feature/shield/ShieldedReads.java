@@ -95,11 +95,14 @@ public final class ShieldedReads {
         }
         long nowMs = shield.shield.nowMs();
         if (record == 0) {
-            shield.open(call.db(), key, rule, nowMs).foundMissing(true, nowMs);
+            ShieldedKey missing = shield.open(call.db(), key, rule, nowMs);
+            missing.hiddenFromWriter(nowMs);
+            missing.foundMissing(true, nowMs);
             return 0;
         }
         ShieldedKey known = shield.find(call.db(), key.hash());
         if (known != null && known.isRefreshing(record) && known.readers.isUnderWay(nowMs) && allowsEarlyMiss(call)) {
+            known.hiddenFromWriter(nowMs);
             return 0;
         }
         shield.probed.raise(key.hash(), nowMs + ShieldRule.WITHIN_MS, nowMs);

@@ -179,6 +179,14 @@ public final class ShieldedStores {
         }
     }
 
+    /** Notes that a command like SET XX has found no value to replace. */
+    public static void foundNothing(Call call, Key key) {
+        if (PartitionShield.of(call.partition(key)) instanceof PartitionShield shield
+                && shield.find(call.db(), key.hash()) instanceof ShieldedKey known) {
+            known.hiddenFromWriter(shield.shield.nowMs());
+        }
+    }
+
     // ---- tags
 
     /** Returns whether a stored value may get tags: none was invalidated since its load may have begun. */

@@ -90,12 +90,20 @@ class InvariantsTest {
         aLoadThatTheShieldCausedJustifiesNoOther("20; A del p:1; A set p:1 a#", 20);
     }
 
-    /** The writer may use the loader's connection of a pool. */
+    /** The writer may use the loader's connection of a pool, or do nothing because it finds no value. */
     @ParameterizedTest
-    @ValueSource(strings = {"B set p:1 new; 20; A set p:1 old", "A set p:1 new; 20; B set p:1 old; 2001"})
+    @ValueSource(strings = {"B set p:1 new; 20; A set p:1 old", "A set p:1 new; 20; B set p:1 old; 2001", "B exists p:1; 20; A set p:1 old; 2001", "B set p:1 new xx; 20; A set p:1 old; 2001", "B memcached p:1 replace_p:1_0_0_1 n; 20; A set p:1 old; 2001"})
     void aVerificationDoesNotUndoAWritersSet(String race) {
         loadWhileOthersWait(1, "v");
         assertThat(server.run("5000; A get p:1; " + race + "; C get p:1")).isEqualTo(MISS);
+    }
+
+    /** bentocache reads twice per load. Slow loads of other keys make its reload look like the overtaken one's twin. */
+    @ParameterizedTest
+    @ValueSource(strings = {"A get p:1; 150; A get p:1", "A get p:1; A get p:1; A get p:1; A get p:1"})
+    void oneDeleteCostsOneDrop(String misses) {
+        server.run("A get p:0; 500; A set p:0 v; " + misses + "; 20; B del p:1; 30; A set p:1 old");
+        assertThat(server.run("A get p:1; 50; A set p:1 new; A get p:1")).isEqualTo("new");
     }
 
     /** Each of the two keys has a credit of four rounds. */
