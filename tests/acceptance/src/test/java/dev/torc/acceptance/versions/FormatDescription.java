@@ -58,7 +58,10 @@ final class FormatDescription {
         formats.base(folder.resolve("appendonlydir"));
         formats.others();
         formats.section("provisional mark", FormatLevel.PROVISIONAL_MARKS);
-        formats.line(HexFormat.of().formatHex(new Extension().provisionalMark(0x3BB_2CC3_D800L, 0x1A2_0000_1234L).toArray()));
+        formats.line(HexFormat.of()
+                .formatHex(new Extension()
+                        .provisionalMark(0x3BB_2CC3_D800L, 0x1A2_0000_1234L)
+                        .toArray()));
         formats.section("opaque values", FormatLevel.OPAQUE_VALUES);
         formats.effects(opaque.resolve("appendonlydir"));
         return formats.text.toString();

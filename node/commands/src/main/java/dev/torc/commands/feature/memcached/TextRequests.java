@@ -1,8 +1,8 @@
 package dev.torc.commands.feature.memcached;
 
-import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.commands.feature.survey.EditSampler;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.Verb;

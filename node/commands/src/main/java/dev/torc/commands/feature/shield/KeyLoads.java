@@ -92,12 +92,8 @@ final class KeyLoads {
 
     /** Returns whether an outdated load may be open. */
     boolean isOutdated(long nowMs) {
-        return outdated(nowMs) > 0;
-    }
-
-    int outdated(long nowMs) {
         open(nowMs);
-        return outdated;
+        return outdated > 0;
     }
 
     /**

@@ -26,9 +26,10 @@ package dev.torc.commands.feature.shield;
  * key earns nothing, because it may be a part of a forced load. So a key has at most two forced rounds per ordinary
  * one, one per stampede that it has saved, and its {@link #RESERVE}.
  *
- * <p>An invalidation during a verification may be the loader's own, and must then not pay for the next one. But a client
- * cannot tell a forced miss from another, and runs the same program for both. So after a round without an invalidation,
- * the key {@linkplain #TRUSTED trusts} that invalidations come from writers, and each pays for its own verification.
+ * <p>An invalidation during a verification may be the loader's own, and must then not pay for the next one. But a
+ * client cannot tell a forced miss from another, and runs the same program for both. So after a round without an
+ * invalidation, the key {@linkplain #TRUSTED trusts} that invalidations come from writers, and each pays for its own
+ * verification.
  *
  * <p>Rules with options promise freshness at any cost, and verify without credit.
  */
@@ -172,8 +173,8 @@ final class KeyState {
     }
 
     /**
-     * Asks for a verification of this round's value. A forced round gets one only if it shows signs of a writer, and the
-     * last ordinary miss has credit left.
+     * Asks for a verification of this round's value. A forced round gets one only if it shows signs of a writer, and
+     * the last ordinary miss has credit left.
      */
     void doubt(boolean suggestsWriter, long endMs, long nowMs) {
         if ((!isForced || suggestsWriter && credit > RESERVE) && doubtEndMs < nowMs) {

@@ -123,7 +123,9 @@ public final class OutdatedLoads implements PassingNotes {
     private synchronized boolean put(Subject subject, End end, long nowMs) {
         Map<Subject, End> map = mapOf(subject);
         var oldest = map.values().iterator();
-        while (oldest.hasNext() && oldest.next().ownMs < nowMs) {
+        int sizeMax = subject.words.startsWith(KEY) ? KEYS_MAX : GROUPS_MAX;
+        // While there is room, a note stays after its end, for a SET that a failover delays.
+        while (oldest.hasNext() && oldest.next().ownMs + (map.size() < sizeMax ? LoadHistory.LOAD_MS_MAX : 0) < nowMs) {
             oldest.remove();
         }
         End known = map.remove(subject);
@@ -131,7 +133,7 @@ public final class OutdatedLoads implements PassingNotes {
             map.put(subject, new End(Math.max(known.wallMs, end.wallMs), Math.max(known.ownMs, end.ownMs)));
             return end.wallMs > known.wallMs;
         }
-        if (map.size() >= (subject.words.startsWith(KEY) ? KEYS_MAX : GROUPS_MAX) && !subject.equals(ALL)) {
+        if (map.size() >= sizeMax && !subject.equals(ALL)) {
             return put(ALL, end, nowMs);
         }
         map.put(subject, end);

@@ -118,7 +118,7 @@ final class PartitionShield implements DeleteListener {
         ShieldedKey key = find(db, name.hash());
         long endMs = Math.max(
                 windowEndMs(db, name, rule, key != null && key.wasMissed(nowMs), nowMs),
-                uncountedRaceUntilMs(name.hash(), nowMs));
+                Math.max(uncountedRaceUntilMs(name.hash(), nowMs), delayedRaceUntilMs(db, name, rule, nowMs)));
         if (key == null && endMs == 0) {
             return null;
         }
@@ -224,6 +224,13 @@ final class PartitionShield implements DeleteListener {
         if (untilMs != 0) {
             heldOff.raise(key.hash(), Math.min(untilMs, shield.outdatedLoads().untilMs(db, key)), nowMs);
         }
+    }
+
+    /** Returns until when a SET may come that a takeover has delayed beyond the window of a delete, or 0. */
+    private long delayedRaceUntilMs(int db, Key key, ActiveRule rule, long nowMs) {
+        long untilMs = inheritedUntilMs(db, key.hash(), rule, nowMs);
+        long endedMs = untilMs == 0 ? 0 : shield.outdatedLoads().untilMs(db, key);
+        return endedMs != 0 && endedMs < nowMs && nowMs - endedMs <= LoadHistory.LOAD_MS_MAX ? untilMs : 0;
     }
 
     /** Notes a load that is told too late. It may be outdated, and its SET may have ended another one. */

@@ -54,6 +54,7 @@ final class ShieldedKey {
     private long loadedMs;
 
     private long loadMs;
+    private long lastSetMs;
 
     /** The digest of the last value that was kept. */
     long digest;
@@ -142,6 +143,7 @@ final class ShieldedKey {
         if (state.isLoading() && (isKept || !isReloading(nowMs))) {
             learn(sender, shield, nowMs);
         }
+        lastSetMs = nowMs;
         if (open == 1) {
             rule.history.readsTwice(false); // every miss has had its SET
         }
@@ -190,15 +192,16 @@ final class ShieldedKey {
     }
 
     /**
-     * Returns whether a SET now would be an overtaken load's, while a later load is under way. After one drop, a mistake
-     * would cost a round that nothing has paid for, so the invalidation must have overtaken a crowd.
+     * Returns whether a SET now would be an overtaken load's, while a later load is under way. After one drop, a
+     * mistake would cost a round that nothing has paid for, so the SET must follow the last one much faster than a load
+     * can.
      */
     boolean isReloading(long nowMs) {
         return state.isLoading()
                 && !state.isOvertaken()
-                && (!state.isDropping() || loads.outdated(nowMs) >= CROWD)
+                && (!state.isDropping() || nowMs - lastSetMs <= Math.min(loadMs, rule.history.usualMs()) / 8 + 1)
                 && isTooSoonAfter(beganMs, nowMs)
-                && nowMs <= overtakenMs + Math.min(rule.history.expectedMs(0), loadMs * 5 / 4);
+                && nowMs <= overtakenMs + rule.history.expectedMs(0);
     }
 
     private boolean isTooSoonAfter(long missMs, long nowMs) {
@@ -221,7 +224,9 @@ final class ShieldedKey {
     /** Returns how long other readers keep hitting during a verification. Any key may be hot by then. */
     long graceMs() {
         boolean mayStampede = isHot() || !beganWithProbe && loadMs > 0 && loadMs <= rule.windowMs();
-        return mayStampede && rule.history.leadMs() > 0 ? rule.history.expectedMs(Math.min(loadMs, rule.windowMs())) : 0;
+        return mayStampede && rule.history.leadMs() > 0
+                ? rule.history.expectedMs(Math.min(loadMs, rule.windowMs()))
+                : 0;
     }
 
     /** Returns whether to run one of the later loads with which a stampede would have picked up a late commit. */

@@ -118,7 +118,8 @@ public final class ShieldedStores {
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
         boolean isSurplus = isContested && known.loads.open(nowMs) == 0;
         if (isContested || known.readers.hasAny() || isInherited) {
-            known.state.doubt(isSurplus, nowMs + known.rule.windowMs(), nowMs);
+            // EXISTS opens no load, so all SETs of a round that it began look surplus.
+            known.state.doubt(isSurplus && !known.beganWithProbe, nowMs + known.rule.windowMs(), nowMs);
         }
         boolean undoesWrite = isSurplus
                 && known.loads.isDoubted(nowMs)

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
  * {@link Ledger} checks that for every key at every miss. Usual applications run long enough for the sizes of their
  * rounds to even out, so each must also load at most three times as often as its twin without a rule.
  *
- * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and stores
- * it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot value is
- * then served while one reader verifies it, for at most 1.5 L + 10 ms. If writers send no delete, the third invariant
- * leaves a short TTL alone, which then takes the place of W.
+ * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and
+ * stores it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot
+ * value is then served while one reader verifies it, for at most 1.5 L + 10 ms. If writers send no delete, the third
+ * invariant leaves a short TTL alone, which then takes the place of W.
  *
  * <p>The manual exempts three kinds of stale values, which count only towards the stale reads. Verifying the first two
  * would break the first invariant, because a loader alone can send the same commands.

@@ -92,7 +92,14 @@ class InvariantsTest {
 
     /** The writer may use the loader's connection of a pool, or do nothing because it finds no value. */
     @ParameterizedTest
-    @ValueSource(strings = {"B set p:1 new; 20; A set p:1 old", "A set p:1 new; 20; B set p:1 old; 2001", "B exists p:1; 20; A set p:1 old; 2001", "B set p:1 new xx; 20; A set p:1 old; 2001", "B memcached p:1 replace_p:1_0_0_1 n; 20; A set p:1 old; 2001"})
+    @ValueSource(
+            strings = {
+                "B set p:1 new; 20; A set p:1 old",
+                "A set p:1 new; 20; B set p:1 old; 2001",
+                "B exists p:1; 20; A set p:1 old; 2001",
+                "B set p:1 new xx; 20; A set p:1 old; 2001",
+                "B memcached p:1 replace_p:1_0_0_1 n; 20; A set p:1 old; 2001"
+            })
     void aVerificationDoesNotUndoAWritersSet(String race) {
         loadWhileOthersWait(1, "v");
         assertThat(server.run("5000; A get p:1; " + race + "; C get p:1")).isEqualTo(MISS);
@@ -106,12 +113,23 @@ class InvariantsTest {
         assertThat(server.run("A get p:1; 50; A set p:1 new; A get p:1")).isEqualTo("new");
     }
 
+    @Test
+    void aSetThatAFailoverDelaysBeyondTheWindowIsVerified() {
+        server.run("A get p:1; B del p:1; 5000; A get p:2; B del p:2");
+        server.rules(""); // keeps only the notes, like a replica
+        server.rules("p:*");
+        Shield.of(server.commands.server()).takeovers().addAll();
+        assertThat(server.run("100; A mset p:1 old p:3 v; 2000; A mget p:1 p:3"))
+                .isEqualTo("*2 nil v");
+    }
+
     /** Each of the two keys has a credit of four rounds. */
     @Test
     void keysThatOneLoadReplacesDoNotPayForEachOther() {
         int loads = 0;
         for (int read = 0; read < 1_000; read++) {
-            if (server.run("100; A get p:1").equals(MISS) || server.run("A get p:2").equals(MISS)) {
+            if (server.run("100; A get p:1").equals(MISS)
+                    || server.run("A get p:2").equals(MISS)) {
                 server.run("50; A del p:1 p:2; A mset p:1 head p:2 body");
                 loads++;
             }

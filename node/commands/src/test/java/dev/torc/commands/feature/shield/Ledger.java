@@ -13,8 +13,8 @@ package dev.torc.commands.feature.shield;
  *   <li>the key's reserve for two.
  * </ul>
  *
- * <p>A loader's own deletes pay nothing, except where no server could tell them from a writer's: see {@link #missed} and
- * {@link #writerStored}.
+ * <p>A loader's own deletes pay nothing, except where no server could tell them from a writer's: see {@link #missed}
+ * and {@link #writerStored}.
  */
 final class Ledger {
     private static final int PER_EVENT = 2;

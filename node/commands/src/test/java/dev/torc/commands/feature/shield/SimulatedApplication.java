@@ -296,7 +296,9 @@ final class SimulatedApplication {
 
         /** Returns whether this load is one of the exceptions that {@link ContractTest} lists. */
         private boolean isUncovered() {
-            return behaviour.writesThrough() && ledger.forcedRounds > 0 && (ledger.isForced() || behaviour.deletesWhileLoading())
+            return behaviour.writesThrough()
+                            && ledger.forcedRounds > 0
+                            && (ledger.isForced() || behaviour.deletesWhileLoading())
                     || behaviour.deletesWhileLoading() && ledger.forcedRounds - settledRounds >= 2
                     || nowMs - missedMs > ContractTest.WINDOW_MS;
         }
