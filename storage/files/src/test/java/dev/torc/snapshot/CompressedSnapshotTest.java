@@ -172,6 +172,33 @@ class CompressedSnapshotTest {
         data.keyspace.check();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fieldsOfCompressedHashesExpireOnTimeAfterALoad(boolean isBase) throws Exception {
+        for (int length : List.of(500, 300_000)) {
+            long text = data.value("h".repeat(length));
+            data.edit(
+                    2,
+                    "hash:" + length,
+                    Record.EXPIRING_HASH,
+                    Data.NOW,
+                    hash -> hash.put(text, 4, Data.NOW + 7.0, text, length));
+        }
+        Map<String, Data.Entry> plain = data.entries();
+        compression.drain();
+        assertThat(compression.stats().keys()).isEqualTo(KEYS + 2);
+
+        loadAsBase(copy, data.save(isBase ? Data.ENTRIES : Data.PLAIN));
+
+        assertThat(copy.entries()).isEqualTo(plain);
+        for (int laterMs : List.of(7, 8)) {
+            for (int i = 0; i < copy.keyspace.partitions(); i++) {
+                copy.keyspace.expireSome(i, Data.NOW + laterMs, Integer.MAX_VALUE);
+            }
+            assertThat(copy.keyspace.size(2)).isEqualTo(laterMs == 7 ? 2 : 0);
+        }
+    }
+
     @Test
     void theGoldenFileOfVersion3LoadsWithoutDecompressing() throws IOException {
         addValuesOfVersion3();

@@ -250,15 +250,7 @@ public final class ChangeReplay {
             return; // earlier versions did that in invalidated hashes too
         }
         try (CollectionEditor editor = partition.replayed()) {
-            Collection collection = record != 0 && partition.compressed().takesDraft(db, key, record)
-                    ? editor.open(
-                            db,
-                            key,
-                            change.type(),
-                            record,
-                            partition.compressed().plainAddress(record),
-                            nowMs)
-                    : editor.open(db, key, change.type(), record, nowMs);
+            Collection collection = editor.open(db, key, change.type(), record, nowMs);
             change.requireSizeBefore(record == 0 ? Change.MISSING : collection.count());
             Operations.apply(collection, change.value(), change.valueLength());
             boolean mayLack = record == 0 && change.sizeBefore() == Change.UNKNOWN;

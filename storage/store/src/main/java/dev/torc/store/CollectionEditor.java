@@ -46,7 +46,7 @@ public final class CollectionEditor implements AutoCloseable {
     }
 
     /**
-     * Opens a collection. A compressed one gets a new, plain record, so read with a {@link CollectionView} instead.
+     * Opens a collection. A compressed one may get a new, plain record, so read with a {@link CollectionView} instead.
      *
      * @param of the key, whose bytes must not change until {@link #close}
      * @param ofType one of {@link Record}'s types of collections
@@ -54,7 +54,10 @@ public final class CollectionEditor implements AutoCloseable {
      *     collection
      */
     public Collection open(int inDb, Key of, int ofType, long record, long nowMs) {
-        return open(inDb, of, ofType, keyspace.partitionOf(of).compressed().inflate(inDb, of, record), 0, nowMs);
+        CompressedValues values = keyspace.partitionOf(of).compressed();
+        return record != 0 && values.takesDraft(inDb, of, record)
+                ? open(inDb, of, ofType, record, values.plainAddress(record), nowMs)
+                : open(inDb, of, ofType, values.inflate(inDb, of, record), 0, nowMs);
     }
 
     /**
@@ -95,7 +98,7 @@ public final class CollectionEditor implements AutoCloseable {
             return;
         }
         if (!collection.isEmpty()) {
-            commit();
+            commit(cause);
         }
         long record = space.record();
         if (collection.changes() > 0) {
@@ -114,7 +117,8 @@ public final class CollectionEditor implements AutoCloseable {
             partition.sampled.changed(db, key);
             if (collection.kind() == Kind.EXPIRING_HASH) {
                 partition.fields.noteExpiry(db, key.hash(), FieldExpiry.earliestMs(collection));
-            } else if (collection.count() > sizeBefore) {
+            }
+            if (collection.count() > sizeBefore) {
                 partition.compressed().written(db, key.hash(), record);
             } else if (!Record.isCompressed(record)) {
                 partition.compressed().accessedInPart(db, key.hash(), record);
@@ -123,9 +127,10 @@ public final class CollectionEditor implements AutoCloseable {
         end();
     }
 
-    private void commit() {
+    private void commit(Cause cause) {
         try {
-            space.commit();
+            // Only commands can wait for the compressor. Expiry would outrun it, and evict keys.
+            space.commit(cause == Cause.COMMAND && partition.compressed().isActive());
         } catch (MemoryExhaustedException e) {
             log.clear(); // the key keeps its old value
             end();

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.Scratch;
 import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionary;
@@ -69,12 +70,16 @@ final class CompressedValues {
         if (!Record.isCompressibleType(Record.type(record)) || Record.isOffloaded(record)) {
             return -1;
         }
-        if (!LargeCollections.isLarge(record)) {
-            return Record.stringLength(record);
+        long length = Record.stringLength(record);
+        if (LargeCollections.isLarge(record)) {
+            if (CollectionHead.count(Kind.HASH, Record.valueAddress(record)) > StoredForm.MAX_FIELDS) {
+                return -1;
+            }
+            length = tree(record).packedLength();
         }
-        return CollectionHead.count(Kind.HASH, Record.valueAddress(record)) > StoredForm.MAX_FIELDS
-                ? -1
-                : (int) Math.min(tree(record).packedLength(), Integer.MAX_VALUE);
+        // A hash must remain compressible when HEXPIRE adds an expiry time to each field.
+        int reserve = Record.type(record) == Record.HASH ? StoredForm.MAX_FIELDS * Long.BYTES : 0;
+        return length + reserve > StoredForm.MAX_LENGTH ? -1 : (int) length;
     }
 
     private Collection tree(long record) {
@@ -107,16 +112,19 @@ final class CompressedValues {
 
     /** Returns the address of a value's {@link #compressibleLength} bytes, valid until the next call. */
     long packedAddress(long record, Codec codec) {
+        return Record.isCompressed(record)
+                ? codec.decompress(dictionaryOf(record), Record.valueAddress(record), Record.storedLength(record))
+                : packedAddress(record);
+    }
+
+    private long packedAddress(long record) {
         if (LargeCollections.isLarge(record)) {
             Collection hash = tree(record);
             long packed = buffer.room(hash.packedLength());
             hash.copyPacked(0, hash.count(), packed);
             return packed;
         }
-        long value = Record.valueAddress(record);
-        return Record.isCompressed(record)
-                ? codec.decompress(dictionaryOf(record), value, Record.storedLength(record))
-                : value;
+        return Record.valueAddress(record);
     }
 
     private Dictionary dictionaryOf(long record) {
@@ -215,7 +223,36 @@ final class CompressedValues {
 
     /** Compresses a key's value without releasing the lock, unless it is hot. */
     void compressNow(int db, long hash) {
-        Objects.requireNonNull(keyspace.compression()).compressLocked(partition, db, hash);
+        long record = partition.index(db) instanceof Index index ? index.recordWithHash(hash) : 0;
+        int length = record == 0 || Record.isCompressed(record) ? -1 : compressibleLength(record);
+        if (length >= StoredForm.MIN_LENGTH && (queue == null || !queue.isHot(hash))) {
+            try {
+                compress(db, hash, record, packedAddress(record), length);
+            } catch (MemoryExhaustedException _) {
+                // The command has succeeded, and its value stays plain.
+            }
+        }
+    }
+
+    /** Compresses a record's new bytes without releasing the lock, and returns the record that has them. */
+    long compress(int db, long hash, long record, long plain, int length) {
+        long[] result = {0};
+        Objects.requireNonNull(keyspace.compression()).withCodec((dictionary, codec) -> {
+            codec.setInput(plain, length);
+            int stored = finish(codec, record, codec.compress(dictionary, false));
+            result[0] = store(db, hash, record, codec.compressed(), stored);
+        });
+        return result[0];
+    }
+
+    /**
+     * Completes a codec's result for a record, and returns its length. Every lookup of a hash with field TTLs needs the
+     * first field's expiry time, so that stays readable.
+     */
+    static int finish(Codec codec, long record, int storedLength) {
+        return Record.type(record) == Record.EXPIRING_HASH
+                ? codec.expose(storedLength, CollectionHead.PACKED)
+                : storedLength;
     }
 
     /** Replaces a value by one in {@link StoredForm}. */

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * A receiver trains its own dictionary, which may be slightly worse than the sender's. If the data still does not fit,
  * it is <em>squeezed</em>: recompressed at a stronger level until it does, together with hot and skipped values.
  *
- * <p>A receiver does all this even with the mode NO if the data has a {@link CompressionNote}. It then keeps
- * compressing until the data would fit in plain form, or the mode is set.
+ * <p>A receiver does all this even with the mode NO if the data has a {@link CompressionNote}. Until the mode is set,
+ * it then compresses whenever the data would not fit in plain form.
  *
  * <p>Thread-safe. Methods that compress take partition locks, so their caller must hold none.
  */
@@ -164,7 +164,12 @@ public final class Compression {
 
     /** Records in the journal whether the data is compressed. Call it after {@link #work}. */
     public void updateNote() {
-        note.update(isOn());
+        note.update(mode != Mode.NO);
+    }
+
+    /** Makes this server compress whatever would not fit in plain form, as if it had loaded compressed data. */
+    public void inherit() {
+        note.setInherited(true);
     }
 
     /** Prepares for importing so many bytes from a server whose {@link CompressionNote} has this number. */
@@ -308,12 +313,6 @@ public final class Compression {
                         > 0;
     }
 
-    /** Unlike the other methods that compress, this one needs the partition's lock. */
-    void compressLocked(Partition partition, int db, long hash) {
-        withCodec((dictionary, codec) ->
-                new CompressionStep(this, partition, dictionary, codec, false).runLocked(db, hash));
-    }
-
     private void scanForDeferred() {
         unfinished.incrementAndGet(); // the backlog must not seem empty in between
         try {
@@ -407,7 +406,8 @@ public final class Compression {
         forEachQueue(CompressionQueue::requestScan);
     }
 
-    private void withCodec(BiConsumer<Dictionary, Codec> task) {
+    /** Lends a codec and the current dictionary. Takes no partition lock. */
+    void withCodec(BiConsumer<Dictionary, Codec> task) {
         long startNs = host.threadCpuNs();
         Codec codec = dictionaries.take();
         Dictionary dictionary = dictionaries.retainCurrent();
@@ -470,6 +470,9 @@ public final class Compression {
      * where other writers would take the room.
      */
     public boolean delaysImport(long bytes) {
+        if (!isActive && note.isInherited() && !memory.hasPlentyOfRoom(bytes)) {
+            activate(true); // the next tick may be too late
+        }
         if (!isActive
                 || isEvicting
                 || !memory.isShortOf(bytes + (memory.evictionPolicy().evicts() ? headroom() : 0))) {

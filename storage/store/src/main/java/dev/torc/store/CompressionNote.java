@@ -38,21 +38,19 @@ public final class CompressionNote {
     /** Called with all partitions locked, after the note has changed. */
     void changed(long to) {
         number = to;
-        if (to != ON || keyspace.isHeld(Keyspace.Hold.LOADING) || keyspace.isHeld(Keyspace.Hold.REPLICA)) {
+        if (keyspace.isHeld(Keyspace.Hold.LOADING) || keyspace.isHeld(Keyspace.Hold.REPLICA)) {
             isInherited = to == ON;
         }
     }
 
     /** Brings the note up to date if this server may write to its journal. Takes the locks. */
     void update(boolean isOn) {
-        if (isOn && number == ON || !keyspace.mayDelete()) {
+        if ((isOn || isInherited) && number == ON || !keyspace.mayDelete()) {
             return;
         }
         boolean hasValues = keyspace.sum(partition -> partition.compressed().keys) > 0;
-        if (isInherited && !hasValues) {
-            return; // the data fits so far, but may grow to the size that its source allowed
-        }
-        long wanted = !hasValues ? 0 : isOn ? ON : LEFT_OVER;
+        // Inherited data may fit for now, and later grow to the size that its source allowed.
+        long wanted = isInherited || isOn && hasValues ? ON : hasValues ? LEFT_OVER : 0;
         if (wanted != number) {
             keyspace.runAllLocked(() -> {
                 if (keyspace.mayDelete()) {

@@ -1,6 +1,5 @@
 package dev.torc.store;
 
-import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.Feedback;
@@ -58,28 +57,6 @@ final class CompressionStep {
         partition.memory().publishNow();
     }
 
-    /** Compresses one value, and keeps the lock meanwhile. */
-    void runLocked(int db, long hash) {
-        CompressedValues values = partition.compressed();
-        long record = partition.index(db) instanceof Index index ? index.recordWithHash(hash) : 0;
-        if (record == 0
-                || !(values.queue instanceof CompressionQueue queue)
-                || !queue.isPlainCandidate(record)
-                || queue.isHot(hash)) {
-            return;
-        }
-        int length = values.compressibleLength(record);
-        try {
-            codec.setInput(values.packedAddress(record, codec), length);
-            int stored = codec.compress(dictionary, isStrong);
-            if (compression.keeps(length, stored)) {
-                values.store(db, hash, record, codec.compressed(), stored);
-            }
-        } catch (MemoryExhaustedException _) {
-            // The command has succeeded, and its value is still queued.
-        }
-    }
-
     /** Returns a key's record if it should be compressed now, or 0. */
     private long candidate(CompressionQueue queue, int db, long hash) {
         Index index = partition.index(db);
@@ -117,6 +94,7 @@ final class CompressionStep {
         if (now == 0 || !codec.hasInput(values.packedAddress(now, codec), values.compressibleLength(now))) {
             return; // whoever changed the value has queued it again
         }
+        stored = CompressedValues.finish(codec, now, stored);
         if (!dictionary.equals(compression.dictionaries().current())) {
             queue.skipped(); // a flush may have withdrawn the dictionary
         } else if (isPlain || stored < Record.storedLength(now) || compression.mayGrowToFreeDictionaries()) {

@@ -24,6 +24,9 @@ final class ExpiryCrawler {
      */
     private static final long KEPT_MS = 100;
 
+    /** Recompressing so many bytes of a hash costs about as much as removing an entry. */
+    private static final int RECOMPRESSED_BYTES_PER_ENTRY = 64;
+
     /** Returned by {@link #sweep} if it did not finish its segment. */
     private static final int STOPPED = -1;
 
@@ -125,6 +128,7 @@ final class ExpiryCrawler {
         long earliest = Long.MAX_VALUE;
         int looked = 0;
         int removed = 0;
+        long recompressed = 0;
         long slotsEnd = Segment.end(segment);
         for (long slot = Segment.bucket(segment, 0); slot < slotsEnd; ) {
             long value = Memory.getLong(slot);
@@ -156,8 +160,11 @@ final class ExpiryCrawler {
                     if (at >= nowMs || !partition.keyspace.mayDelete(db, record)) {
                         hasKept |= at < nowMs;
                         earliest = Math.min(earliest, at);
-                    } else {
-                        hashes.add(record);
+                    } else if (recompressed >= most) {
+                        removeFields(nowMs);
+                        return STOPPED;
+                    } else if (hashes.add(record) && Record.isCompressed(record)) {
+                        recompressed += Record.stringLength(record) / RECOMPRESSED_BYTES_PER_ENTRY;
                     }
                 }
             }
@@ -168,7 +175,7 @@ final class ExpiryCrawler {
         if (hashes.isEmpty()) {
             index.shrinkIfSparse(hash, segment);
         } else {
-            looked += removeFields(nowMs);
+            looked += removeFields(nowMs) + (int) recompressed;
         }
         return looked;
     }

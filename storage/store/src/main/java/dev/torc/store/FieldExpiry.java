@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.compression.Overlay;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -33,7 +34,10 @@ final class FieldExpiry {
     }
 
     long earliestMs(long record) {
-        return earliestMs(view.open(partition, record));
+        return Record.isCompressed(record)
+                ? (long) Double.longBitsToDouble(
+                        Overlay.exposed(Record.valueAddress(record), Record.storedLength(record)))
+                : earliestMs(view.open(partition, record));
     }
 
     /** Whether a field of an expiring hash has expired. */
@@ -55,22 +59,23 @@ final class FieldExpiry {
     long remove(int db, long record, long nowMs) {
         try (NativeBuffer name = NativeBuffer.copyOf(Record.keyToArray(record))) { // the record may be replaced
             key.set(name.address(), (int) name.size(), partition.keyspace.hasher());
-            remove(db, key, record, nowMs);
+            try {
+                partition.stats().expiredFields += remove(db, key, record, nowMs);
+            } catch (MemoryExhaustedException e) {
+                // A snapshot or compression needs a copy. The fields stay for a while, and readers do not see them.
+                noteExpiry(db, key.hash(), nowMs + RETRY_MS);
+            }
             long left = partition.findDeadOrAlive(db, key);
-            return left != 0 && hasLiving(left, nowMs) ? left : 0;
+            return left != 0 && (!areDue(left, nowMs) || hasLiving(left, nowMs)) ? left : 0;
         }
     }
 
-    private void remove(int db, Key key, long record, long nowMs) {
+    private int remove(int db, Key key, long record, long nowMs) {
         CollectionEditor editor = partition.replayed();
         Collection hash = editor.open(db, key, Record.EXPIRING_HASH, record, nowMs);
         try {
             partition.reporter.fieldsExpiring(hash, Math.min(hash.countExpired(nowMs), FIELDS_MAX));
-            partition.stats().expiredFields += hash.removeExpired(nowMs, FIELDS_MAX);
-        } catch (MemoryExhaustedException e) {
-            // A snapshot needs the old ones, and there is no room for both: they stay for a while, and readers do not
-            // see them.
-            noteExpiry(db, key.hash(), nowMs + RETRY_MS);
+            return hash.removeExpired(nowMs, FIELDS_MAX);
         } finally {
             editor.close(hash.isEmpty() ? Cause.ALL_FIELDS_EXPIRED : Cause.FIELDS_EXPIRED);
         }

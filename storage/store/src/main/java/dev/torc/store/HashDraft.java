@@ -25,7 +25,7 @@ final class HashDraft implements AutoCloseable {
     }
 
     static boolean takes(long compressedRecord) {
-        return Record.type(compressedRecord) == Record.HASH;
+        return Record.plainType(compressedRecord) == Record.HASH;
     }
 
     /** Returns the address of a copy of a record's plain bytes. */
@@ -41,11 +41,24 @@ final class HashDraft implements AutoCloseable {
         return draft;
     }
 
-    /** Makes the first bytes of the draft the key's value, and returns its record. */
-    long commit(Partition partition, Index index, int db, Key key, long record, int length) {
-        if (length != Record.stringLength(record) || !takesOverlay(length)) {
-            return partition.compressed().inflate(db, key, record, draft, length);
+    /**
+     * Makes the first bytes of the draft the key's value, and returns its record.
+     *
+     * @param mayInflate whether a larger edit may leave the hash to the background compressor
+     */
+    long commit(Partition partition, Index index, int db, Key key, long record, int length, boolean mayInflate) {
+        boolean isSmall = length == Record.stringLength(record) && takesOverlay(length);
+        long patched = isSmall ? patch(partition, index, db, key, record, length) : 0;
+        if (patched != 0) {
+            return patched;
         }
+        return mayInflate || length <= Record.storedLength(record)
+                ? partition.compressed().inflate(db, key, record, draft, length)
+                : partition.compressed().compress(db, key.hash(), record, draft, length);
+    }
+
+    /** Returns 0 if the overlay cannot hold the edit. */
+    private long patch(Partition partition, Index index, int db, Key key, long record, int length) {
         long trailer = Record.trailer(record);
         int before = StoredForm.overlayEntries(trailer);
         int frameLength = StoredForm.frameLength(trailer, Record.storedLength(record));
@@ -55,7 +68,7 @@ final class HashDraft implements AutoCloseable {
         Memory.copy(frame + frameLength, entries, (long) before * Overlay.ENTRY_BYTES);
         int count = Overlay.update(entries, before, draft + length, draft, length);
         if (count < 0) {
-            return partition.compressed().inflate(db, key, record, draft, length);
+            return 0;
         }
         int overlayBytes = count * Overlay.ENTRY_BYTES;
         if (count == before && !index.isOwed(key.hash(), record)) {

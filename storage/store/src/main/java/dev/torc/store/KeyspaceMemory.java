@@ -496,12 +496,6 @@ public final class KeyspaceMemory {
         return keyspace.ssd() instanceof SsdTier tier && isShortOf(0) && tier.isAwaited(record);
     }
 
-    /** Whether eviction has just failed, or a script or transaction is far over a limit that allows no eviction. */
-    boolean isExhausted(long nowMs) {
-        long toleratedBytes = nowMs < nothingToMoveUntilMs ? 0 : 2 * Compression.MAX_INFLATED_EXCESS_BYTES;
-        return (toleratedBytes == 0 || !evictionPolicy.evicts()) && mustEvictFor(-toleratedBytes);
-    }
-
     /**
      * Moves values to the SSD until {@code bytes} more fit, and evicts no key. No lock may be held.
      *

@@ -517,7 +517,8 @@ public final class Partition extends PartitionCounters {
     }
 
     /** Replaces the value of a key's record by a copy of a collection, and keeps its expiry time and extension. */
-    public void replaceCollection(int db, Key key, long record, int encoding, Collection by, long nowMs) {
+    public void replaceCollection(int db, Key key, long found, int encoding, Collection by, long nowMs) {
+        long record = compressed.inflate(db, key, found); // makes writers wait until the room is won back
         long extension = Record.extension(record);
         try (NativeBuffer copy = extension == 0 ? null : NativeBuffer.copyOf(Extension.toArray(extension))) {
             long kept = copy == null ? 0 : copy.address(); // the record is about to be freed

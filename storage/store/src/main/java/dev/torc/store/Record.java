@@ -265,9 +265,8 @@ public final class Record {
 
     // ---- compressed values
 
-    /** Hashes with field TTLs are not, because every lookup reads their earliest expiry time. */
     public static boolean isCompressibleType(int type) {
-        return type == STRING || type == HASH || type == JSON;
+        return type == STRING || type == HASH || type == EXPIRING_HASH || type == JSON;
     }
 
     /** Returns whether a record is compressed or on the SSD. */
@@ -431,7 +430,7 @@ public final class Record {
 
     /** Returns whether a record has a collection. Strings and opaque values are plain bytes. */
     public static boolean hasCollection(long record) {
-        return (Memory.getByte(record) & COLLECTION) != 0 || isCompressed(record) && type(record) == HASH;
+        return (Memory.getByte(record) & COLLECTION) != 0 || isCompressed(record) && plainType(record) == HASH;
     }
 
     public static boolean isOpaqueType(int type) {

@@ -63,9 +63,10 @@ final class RecordSpace extends Space {
     }
 
     /** Brings the record up to date with the edits of a draft. */
-    void commit() {
+    void commit(boolean mayInflate) {
         if (draft != null) {
-            record = draft.commit(partition, partition.databases.indexForWriting(db), db, key, record, length);
+            record = draft.commit(
+                    partition, partition.databases.indexForWriting(db), db, key, record, length, mayInflate);
         }
     }
 

@@ -37,7 +37,7 @@ public final class ValueLookup {
     private boolean readsPart;
     private boolean modifiesCompressed;
 
-    /** The keys that the command has decompressed while memory was far over its limit. */
+    /** The keys that the command may decompress, and cannot leave to the background compressor. */
     private final List<Modified> excess = new ArrayList<>();
 
     /** A Bloom filter of the keys whose compressed records the command holds, and which must not be replaced. */
@@ -73,18 +73,6 @@ public final class ValueLookup {
         }
     }
 
-    /**
-     * Declares that the value to modify will not be compressed again. Commands like HEXPIRE are admitted without free
-     * memory, so nothing else would limit that growth.
-     *
-     * @throws MaxmemoryException if the value was compressed, and eviction can make no room
-     */
-    public void requireRoomToStayPlain(long nowMs) {
-        if (modifiesCompressed && keyspace.memory().isExhausted(nowMs)) {
-            throw new MaxmemoryException();
-        }
-    }
-
     /** Declares that the command reads only a small part of its value, which should stay plain while there is room. */
     public void expectPartialRead() {
         readsPart = true;
@@ -101,7 +89,7 @@ public final class ValueLookup {
 
     /**
      * Returns a key's record with its plain value inside, or 0 if the key is missing. A value of another type is left
-     * as it is.
+     * as it is. So is a compressed document, which {@link StringEditor} decompresses only if it changes.
      */
     public long toModify(int db, Key key, int type, long nowMs, Access access) {
         return toModify(db, key, type, nowMs, access, false);
@@ -115,7 +103,7 @@ public final class ValueLookup {
     private long toModify(int db, Key key, int type, long nowMs, Access access, boolean mayUseDraft) {
         Partition partition = keyspace.partitionOf(key);
         long record = partition.find(db, key, nowMs, access);
-        if (record == 0 || !Record.hasTrailer(record) || Record.type(record) != type) {
+        if (record == 0 || !Record.hasTrailer(record) || Record.plainType(record) != type) {
             return record;
         }
         if (!Record.isCompressed(record)) {
@@ -123,12 +111,12 @@ public final class ValueLookup {
         }
         modifiesCompressed = true;
         CompressedValues values = partition.compressed();
-        if (!values.isActive()) {
-            requireRoomToStayPlain(nowMs);
-        } else if (keyspace.memory().isShortOf(-Compression.MAX_INFLATED_EXCESS_BYTES)) {
+        if (values.isActive()
+                ? keyspace.memory().isShortOf(-Compression.MAX_INFLATED_EXCESS_BYTES)
+                : !keyspace.memory().hasPlentyOfRoom(Record.stringLength(record))) {
             excess.add(new Modified(db, key.hash()));
         }
-        return mayUseDraft && values.takesDraft(db, key, record)
+        return type == Record.JSON || mayUseDraft && values.takesDraft(db, key, record)
                 ? record
                 : values.inflate(db, key, record, address(record), Record.stringLength(record));
     }
@@ -168,7 +156,7 @@ public final class ValueLookup {
      */
     public Collection hash(long view) {
         hashBytes.of(address(view), Record.stringLength(view));
-        return hash.open(Kind.HASH, null);
+        return hash.open(Kind.of(Record.type(view)), null);
     }
 
     /** Like {@link #address} with a buffer of its own, for comparing two values. */

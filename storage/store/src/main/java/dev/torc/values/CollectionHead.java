@@ -9,7 +9,7 @@ import dev.torc.memory.Memory;
  */
 public final class CollectionHead {
     /** Size in bytes of a packed collection's head. Its entries follow. */
-    static final int PACKED = 4;
+    public static final int PACKED = 4;
 
     /** Offset of the seed for a large collection's hashes. */
     static final int SEED = 4;

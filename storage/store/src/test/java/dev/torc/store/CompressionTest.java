@@ -294,6 +294,13 @@ class CompressionTest {
         keyspace.memory().maxmemory(16 << 20);
         settle();
         compression.updateNote();
+        assertThat(compression.isOn()).isFalse();
+        assertThat(keyspace.notes().numberOf(0, Notes.COMPRESSION))
+                .as("the data may grow again")
+                .isEqualTo(CompressionNote.ON);
+
+        compression.mode(Compression.Mode.NO);
+        compression.updateNote();
         assertThat(keyspace.notes().numberOf(0, Notes.COMPRESSION)).isEqualTo(CompressionNote.LEFT_OVER);
 
         write(1, 0, KEYS);

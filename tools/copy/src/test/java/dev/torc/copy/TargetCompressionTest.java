@@ -10,40 +10,28 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TargetCompressionTest {
-    private static FakeServer withInfo(String info) throws IOException {
-        return new FakeServer().answer(words -> switch (words.getFirst()) {
+    private static String prepareThroughProxy(String reply) throws IOException {
+        String info = "torc_version:1.2.0\r\ntorc_role:proxy\r\nmaxmemory:1000\r\n";
+        List<String> messages = new ArrayList<>();
+        try (FakeServer proxy = new FakeServer().answer(words -> switch (words.getFirst()) {
             case "INFO" -> "$" + info.length() + "\r\n" + info + "\r\n";
             case "CLUSTER" -> "-ERR This instance has cluster support disabled\r\n";
+            case "CONFIG" -> "-NOPERM\r\n";
+            case "ENTRY" -> reply;
             default -> "+OK\r\n";
-        });
-    }
-
-    private static List<String> prepareThroughProxy(FakeServer node) throws IOException {
-        List<String> messages = new ArrayList<>();
-        try (FakeServer proxy =
-                withInfo("torc_role:proxy\r\nshard0:primary=127.0.0.1:" + node.port() + ",replicas=1\r\n")) {
+        })) {
             TargetCompression.prepare(Cluster.at("127.0.0.1:" + proxy.port()), 5_000, messages::add);
         }
-        return messages;
+        return String.join("\n", messages);
     }
 
     @Test
     void compressionIsTurnedOnBehindAProxy() throws IOException {
-        try (FakeServer node = withInfo("torc_version:1.2.0\r\nmaxmemory:1000\r\n")) {
-            assertThat(prepareThroughProxy(node))
-                    .singleElement()
-                    .asString()
-                    .endsWith("Turned compression on at 127.0.0.1:" + node.port());
-        }
+        assertThat(prepareThroughProxy("+OK\r\n")).contains("will compress");
     }
 
     @Test
     void nodesThatRefuseTheProxysUserAreReported() throws IOException {
-        try (FakeServer node = new FakeServer().answer(_ -> "-NOAUTH Authentication required.\r\n")) {
-            assertThat(prepareThroughProxy(node))
-                    .singleElement()
-                    .asString()
-                    .contains("torc cluster config set compression yes");
-        }
+        assertThat(prepareThroughProxy("-NOPERM\r\n")).contains("compression yes", "NOPERM");
     }
 }

@@ -73,9 +73,9 @@ public final class SavingsEstimator {
                                 .getFirst())
                 .text();
         InfoReply info = InfoReply.parse(text);
-        if ("proxy".equals(info.fields().get("torc_role"))) {
-            String example = info.text("shard0").replaceFirst("primary=([^,]*).*", ", such as $1");
-            throw new IOException(node.address() + " is a proxy; name one of the nodes behind it" + example);
+        if (info.text("torc_role").equals("proxy") && !text.contains("# Keyspace")) {
+            throw new IOException(
+                    "the proxy at " + node.address() + " cannot reach all primaries; try again when they are back");
         }
         usedBytes += info.number("used_memory")
                 + info.number("ssd_value_bytes")

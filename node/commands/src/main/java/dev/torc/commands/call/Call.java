@@ -484,27 +484,19 @@ public final class Call implements Arguments {
     public Collection open(Key of, int type, Partition.Access access) {
         boolean writes = access == Partition.Access.WRITE;
         long record = writes ? values.toEdit(db(), of, type, nowMs, modifying(access)) : findView(of, access);
-        if (record != 0 && Record.type(record) != type) {
-            if (Record.plainType(record) == type) {
-                return openExpiring(of, record, access);
-            }
+        int actual = record == 0 ? type : Record.type(record);
+        if (actual != type && Record.plainType(record) != type) {
             throw new CommandException(Errors.WRONG_TYPE);
         }
-        if (writes && record != 0 && !ValueLookup.isInPlace(record)) {
-            return collections.open(db(), of, type, record, values.address(record), nowMs);
+        Collection opened = writes && record != 0 && !ValueLookup.isInPlace(record)
+                ? collections.open(db(), of, actual, record, values.address(record), nowMs)
+                : open(of, actual, record);
+        if (actual == Record.EXPIRING_HASH && writes) {
+            opened.removeExpired(nowMs, Integer.MAX_VALUE);
+        } else if (actual == Record.EXPIRING_HASH) {
+            opened.hideExpired(nowMs);
         }
-        return open(of, type, record);
-    }
-
-    /** Opens a hash whose fields may expire. Where expired ones are still there, they are removed or hidden. */
-    private Collection openExpiring(Key of, long record, Partition.Access access) {
-        Collection hash = open(of, Record.EXPIRING_HASH, record);
-        if (access == Partition.Access.WRITE) {
-            hash.removeExpired(nowMs, Integer.MAX_VALUE);
-        } else {
-            hash.hideExpired(nowMs);
-        }
-        return hash;
+        return opened;
     }
 
     /** Opens the collection of a record that was found before. A view must only be read. */

@@ -10,6 +10,7 @@ import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.store.Compression;
 import dev.torc.store.FormatLevel;
+import dev.torc.store.Keyspace;
 import dev.torc.store.KeyspaceMemory;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reading compressed values takes no memory from a full cache, and replies as a server without compression does. */
@@ -70,7 +72,8 @@ class CompressedReadsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"set %s %s", "hset %s field %s", "json.set %s $ [\"%s\"]"})
+    @ValueSource(
+            strings = {"set %s %s", "hset %s field %s", "hsetex %s ex 999 fields 1 field %s", "json.set %s $ [\"%s\"]"})
     void noReadOnlyCommandTakesMemory(String write) {
         Stage.OWN_KEYS.forEach(key -> cache.run(
                 String.format(Locale.ROOT, write, key, key.repeat(100)).split(" ")));
@@ -310,7 +313,7 @@ class CompressedReadsTest {
     }
 
     @Test
-    void hashesWithManyFieldsOrFieldTtlsStayPlain() {
+    void hashesWithManyFieldsStayPlainButThoseWithFieldTtlsDoNot() {
         storeHashesAndDocument();
         runOnBoth("hpexpire", "h1", "100", "fields", "1", "n");
         for (int i = 0; i < 1_000; i++) {
@@ -320,7 +323,7 @@ class CompressedReadsTest {
         settle();
         cache.advance(101);
 
-        assertThat(compression.stats().keys()).isEqualTo(3);
+        assertThat(compression.stats().keys()).isEqualTo(4);
         assertThat(cache.run("hlen", "h1")).isEqualTo(":1\r\n");
     }
 
@@ -417,8 +420,9 @@ class CompressedReadsTest {
         assertThat(memory.usedBytesNow()).isEqualTo(used + 16);
     }
 
-    @Test
-    void randomEditsOfACompressedHashMatchThoseOfAPlainOne() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void randomEditsOfACompressedHashMatchThoseOfAPlainOne(boolean hasFieldTtls) {
         compression.mode(Compression.Mode.FORCED);
         Random random = new Random(GeneratedCommandsTest.SEED);
         for (int i = 0; i < 3_000; i++) {
@@ -434,6 +438,19 @@ class CompressedReadsTest {
                 case 7 -> runOnBoth("rename", "copy", "h");
                 case 8 -> runOnBoth("hincrby", "h", field, "1");
                 default -> runOnBoth("hset", "h", field, value);
+            }
+            if (hasFieldTtls) {
+                String ttlMs = String.valueOf(random.nextInt(20));
+                switch (random.nextInt(6)) {
+                    case 0 -> runOnBoth("hpexpire", "h", ttlMs, "fields", "2", field, "f");
+                    case 1 -> runOnBoth("hsetex", "h", "px", ttlMs, "fields", "1", field, value);
+                    case 2 -> runOnBoth("hgetex", "h", "px", ttlMs, "fields", "1", "fffff");
+                    case 3 -> runOnBoth("hpersist", "h", "fields", "1", "ff");
+                    default -> runOnBoth("hpttl", "h", "fields", "3", "f", "ff", "fffff");
+                }
+                cache.advance(2);
+                plain.advance(2);
+                runOnBoth("dump", "h");
             }
             runOnBoth("hgetall", "h");
             runOnBoth("object", "encoding", "h");
@@ -497,17 +514,90 @@ class CompressedReadsTest {
         return reply;
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void editsThatLeaveValuesPlainRespectTheLimit(boolean isTurnedOff) {
+    @Test
+    void deletingFieldsOverTheLimitNeedsNoMemoryAfterCompressionIsTurnedOff() {
         memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
         fillWithHashes(500);
-        compression.mode(isTurnedOff ? Compression.Mode.NO : Compression.Mode.YES);
+        compression.mode(Compression.Mode.NO);
+        memory.maxmemory(memory.usedBytesNow() / 2);
 
-        assertThat(editHashes(500, isTurnedOff ? "hdel KEY n" : "hexpire KEY 99 fields 1 n"))
-                .startsWith("-OOM command not allowed");
-        assertThat(cache.run("httl", "h:499", "fields", "1", "n")).contains(":-1");
-        assertThat(memory.isShortOf(-20_000)).isFalse();
+        assertThat(editHashes(500, "hdel KEY n")).isEqualTo(":1\r\n");
+        assertThat(compression.stats().keys()).isEqualTo(500);
+        editHashes(500, "hdel KEY data");
+        assertThat(cache.keyspace().size()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"json.del doc $.none", "json.set doc $.n 2 nx", "json.mset doc $.no.ne 1", "json.toggle doc $.n"
+            })
+    void aWriteThatChangesNothingLeavesADocumentCompressed(String command) {
+        storeHashesAndDocument();
+        compression.mode(Compression.Mode.NO);
+
+        assertThat(runOnBoth(command.split(" "))).doesNotStartWith("-");
+        assertThat(compression.stats().keys()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hexpire KEY 9 fields 1 n, ALLKEYS_LRU, YES, true",
+        "hexpire KEY 9 fields 1 n, NOEVICTION, YES, false",
+        "hgetex KEY ex 9 fields 1 n, ALLKEYS_LRU, NO, true",
+        "hsetex KEY ex 9 fields 1 n 2, ALLKEYS_LRU, NO, false"
+    })
+    void fieldTtlsAndTheirExpiryCostNoKey(
+            String command, EvictionPolicy policy, Compression.Mode later, boolean isLazy) {
+        memory.evictionPolicy(policy, 5, 10, 1, cache.nowMs());
+        fillWithHashes(500);
+
+        assertThat(editHashes(500, command)).doesNotStartWith("-");
+        settle();
+        compression.mode(later);
+        cache.advance(9_001);
+        for (int i = 0; i < 500; i++) {
+            if (isLazy) {
+                assertThat(cache.run("hlen", "h:" + i)).isEqualTo(":1\r\n");
+            } else {
+                cache.keyspace().expireSome(i % cache.keyspace().partitions(), cache.nowMs(), 1_000);
+            }
+            assertThat(memory.isShortOf(0)).isFalse();
+        }
+
+        assertThat(cache.run("info", "stats")).contains("expired_subkeys:500\r", "evicted_keys:0\r");
+        cache.keyspace().check();
+    }
+
+    @Test
+    void oneSliceOfActiveExpiryRecompressesOnlyOneLongHash() {
+        for (int i = 0; i < 3; i++) {
+            cache.run("hset", "{h}" + i, "n", "1", "data", "milk".repeat(100_000));
+            cache.run("hexpire", "{h}" + i, "9", "fields", "1", "n");
+        }
+        compression.drain();
+        fillUp();
+        cache.advance(9_001);
+
+        for (int slice = 1; slice <= 3; slice++) {
+            IntStream.range(0, cache.keyspace().partitions())
+                    .forEach(partition -> cache.keyspace().expireSome(partition, cache.nowMs(), 1_000));
+            assertThat(cache.run("info", "stats")).contains("expired_subkeys:" + slice + "\r");
+            assertThat(compression.stats().keys()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void aReplicaHidesTheExpiredFieldsOfACompressedHash() {
+        storeHashesAndDocument();
+        cache.run("hexpire", "h1", "9", "fields", "1", "n");
+        cache.run("hexpire", "h3", "9", "fields", "2", "n", "data");
+        compression.drain();
+        cache.keyspace().hold(Keyspace.Hold.REPLICA, true);
+        cache.advance(9_001);
+
+        assertThat(cache.run("hkeys", "h1")).isEqualTo("*1\r\n$4\r\ndata\r\n");
+        assertThat(cache.run("exists", "h3")).isEqualTo(":0\r\n");
+        assertThat(compression.stats().keys()).isEqualTo(5);
     }
 
     @Test
@@ -576,8 +666,8 @@ class CompressedReadsTest {
         cache.run("multi");
         IntStream.range(0, 150).forEach(i -> cache.run("hexpire", "h:" + i, "99", "fields", "1", "n"));
 
-        assertThat(cache.run("exec")).contains(":1", "-OOM");
-        assertThat(memory.usedBytesNow()).isLessThan(140L << 20);
+        assertThat(cache.run("exec")).isEqualTo("*150\r\n" + "*1\r\n:1\r\n".repeat(150));
+        assertThat(memory.usedBytesNow()).isLessThan(75L << 20);
     }
 
     private void settle() {

@@ -87,6 +87,11 @@ public final class Codec implements AutoCloseable {
         return length + StoredForm.TRAILER_BYTES;
     }
 
+    /** Applies {@link Overlay#expose} to the result of {@link #compress}. */
+    public int expose(int storedLength, int offset) {
+        return Overlay.expose(writing.stored, storedLength, writing.plain(), offset);
+    }
+
     public long compressed() {
         return writing.stored;
     }

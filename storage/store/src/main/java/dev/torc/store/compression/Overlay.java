@@ -47,12 +47,36 @@ public final class Overlay {
                 return -1;
             }
             int offset = Math.max(0, end - WIDTH);
-            long entry = entries + (long) total * ENTRY_BYTES;
-            Memory.putInt(entry, offset);
-            copy(after + offset, entry + OFFSET_BYTES);
+            write(entries + (long) total * ENTRY_BYTES, after, offset);
             end = endOfDifference(before, after, offset);
         }
         return total;
+    }
+
+    /**
+     * Adds two entries that repeat a word of the plain value, so that {@link #exposed} can read it without
+     * decompression. {@link #update} keeps them current.
+     *
+     * @param stored a stored form without an overlay, and with room for one
+     * @return its new length
+     */
+    static int expose(long stored, int storedLength, long plain, int offset) {
+        long trailer = StoredForm.trailerOf(stored, storedLength);
+        long entry = stored + storedLength - StoredForm.TRAILER_BYTES;
+        write(entry, plain, offset);
+        write(entry + ENTRY_BYTES, plain, offset + Long.BYTES - WIDTH);
+        Memory.putLong(entry + 2L * ENTRY_BYTES, StoredForm.trailerLike(trailer, StoredForm.dictionary(trailer), 2));
+        return storedLength + 2 * ENTRY_BYTES;
+    }
+
+    public static long exposed(long stored, int storedLength) {
+        long entry = stored + StoredForm.frameLength(StoredForm.trailerOf(stored, storedLength), storedLength);
+        return Memory.getLong(entry) >>> 24 | Memory.getLong(entry + ENTRY_BYTES) & -1L << 24;
+    }
+
+    private static void write(long entry, long value, int offset) {
+        Memory.putInt(entry, offset);
+        copy(value + offset, entry + OFFSET_BYTES);
     }
 
     private static int endOfDifference(long a, long b, int length) {

@@ -146,8 +146,9 @@ class CompressedServerTest {
     void aRestoreLosesNothingOrFails() throws IOException {
         String backups = home.resolve("backups").toString();
         try (RunningServer source = filled();
-                RunningServer target = start("target", "compression no");
-                RunningServer small = start("small", "compression no", "user default on nopass ~* &* +@all -config")) {
+                RunningServer target = start("target", "compression no", "user default on nopass ~* &* +@all -config");
+                RunningServer small =
+                        start("small", "compression no", "user default on nopass ~* &* +@all -entry|compressed")) {
             torc(0, new BackupCommand(), "--from", source.address(), "--to", backups);
             torc(0, new RestoreCommand(), "--from", backups, "--to", target.address());
             assertIntact(target);
@@ -159,10 +160,17 @@ class CompressedServerTest {
     @Test
     void aSyncTurnsCompressionOnAtATargetThatNeedsIt() throws IOException {
         try (RunningServer source = filled();
-                RunningServer target = start("target", "compression no")) {
+                RunningServer target = start("target", "compression no");
+                RunningServer replica = start("replica", "compression no", "replicaof 127.0.0.1 " + target.port())) {
+            awaitFullSync(replica);
             assertThat(torc(0, new SyncCommand(), "--from", source.address(), "--to", target.address(), "--once"))
-                    .contains("Turned compression on");
+                    .contains("will compress");
             assertIntact(target);
+
+            SsdValues.await(
+                    "replication", () -> replica.server().state().keyspace().size() == TripleData.KEYS);
+            replica.client().expect("REPLICAOF", "NO", "ONE");
+            assertIntact(replica);
         }
     }
 

@@ -25,7 +25,6 @@ final class ExpiringFields {
         if (hash.isEmpty()) {
             return call.open(call.key(), Record.EXPIRING_HASH, 0);
         }
-        call.values().requireRoomToStayPlain(call.nowMs());
         Collection copy = call.newCollection().begin(Record.EXPIRING_HASH);
         copy.putAll(hash);
         return copy;

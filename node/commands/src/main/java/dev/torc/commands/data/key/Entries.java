@@ -14,6 +14,7 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionBuffer;
+import dev.torc.store.Compression;
 import dev.torc.store.DivergedValueException;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -77,6 +78,17 @@ final class Entries {
             call.reply().bulk(address, size);
         }
         replied++;
+    }
+
+    /** ENTRY COMPRESSED. A server without a memory limit has nothing to do. */
+    static void compressed(Call call) {
+        if (call.keyspace().compressionFor(true) instanceof Compression compression) {
+            compression.inherit();
+        } else if (call.keyspace().memory().maxmemory() != 0) {
+            throw new CommandException(
+                    "ERR cannot load zstd; the temporary directory must be writable and allow execution");
+        }
+        call.reply().ok();
     }
 
     /** ENTRY APPLY key effects [NX]. */

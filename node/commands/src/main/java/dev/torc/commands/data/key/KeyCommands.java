@@ -37,6 +37,7 @@ public final class KeyCommands {
                 .onCollections("dump", Dumps::dump)
                 .on("restore", Locking.KEY, Dumps::memoryNeed, CommandHandler.onCollections(Dumps::restore))
                 .on("restore-asking", Locking.KEY, Dumps::memoryNeed, CommandHandler.onCollections(Dumps::restore))
+                .on("entry|compressed", Locking.NONE, Entries::compressed)
                 .on("entry|get", Entries::get)
                 .on("entry|apply", Locking.KEYS, Entries::memoryNeed, CommandHandler.onCollections(Entries::apply))
                 .on("scan", Locking.NONE, ScanCommands::scan)
