@@ -213,8 +213,8 @@ public final class ClusterMember implements ServerCluster {
             excludeForeign();
         } else if (relation == Relation.LOST) {
             log.warn(
-                    "The managers have lost their state, or were restored from an older copy. This node keeps its data,"
-                            + " and waits until they have rebuilt their state from the nodes");
+                    "The managers do not know this node's topology, because the cluster was recovered, or their state was lost or"
+                            + " restored. This node waits until they have compared it with the other nodes'");
         } else if (!hasJoined) {
             hasJoined = true;
             follow(service, Paths.FORMATS, "The nodes' format levels", formats::read);

@@ -50,6 +50,16 @@ class IsolatedProxyTest {
 
             checkAt(watch, 72, 73);
             assertThat(told).containsExactly(true);
+
+            second.answer(_ -> OK);
+            checkAt(watch, 80, 81);
+            second.answer(_ -> DOWN);
+            checkAt(watch, 82);
+            assertThat(told).as("after a change of roles that found no primary").containsExactly(true);
+
+            second.answer(_ -> OK);
+            checkAt(watch, 83, 85);
+            assertThat(told).containsExactly(true, false);
         }
     }
 

@@ -31,6 +31,9 @@ public final class IsolationWatch implements AutoCloseable {
     private static final long HEALTHY_PAUSE_MS = 2_000;
     private static final long FAILING_PAUSE_MS = 250;
 
+    /** A node answers SCAN for a second after its role changes, even if its shard then has no primary. */
+    private static final long RECOVERY_NS = TimeUnit.MILLISECONDS.toNanos(1_200);
+
     private record Link(NodeAddress node, RespClient client) {}
 
     private final Supplier<NodeLogin> login;
@@ -44,6 +47,8 @@ public final class IsolationWatch implements AutoCloseable {
 
     private boolean isFailing;
     private long failingSinceNs;
+    private boolean isWorking;
+    private long workingSinceNs;
     private boolean isIsolated;
 
     /**
@@ -84,9 +89,17 @@ public final class IsolationWatch implements AutoCloseable {
         if (!isFailing) {
             failingSinceNs = nowNs;
         }
-        isFailing = limitMs > 0
+        boolean hasFailed = limitMs > 0
                 && placement.get() instanceof ClusterPlacement cluster
                 && !anyWorks(cluster.shards().stream().map(Shard::primary).toList());
+        if (!isWorking) {
+            workingSinceNs = nowNs;
+        }
+        isWorking = !hasFailed;
+        if (isIsolated && isWorking && limitMs > 0 && nowNs - workingSinceNs < RECOVERY_NS) {
+            return;
+        }
+        isFailing = hasFailed;
         if (isIsolated != (isFailing && TimeUnit.NANOSECONDS.toMillis(nowNs - failingSinceNs) >= limitMs)) {
             isIsolated = !isIsolated;
             LOG.warn(
