@@ -1,5 +1,6 @@
 package dev.torc.app;
 
+import dev.torc.app.aof.ConvertAofCommand;
 import dev.torc.app.cache.CacheCommand;
 import dev.torc.app.cluster.ClusterCommand;
 import dev.torc.app.console.ConsoleCommand;
@@ -63,6 +64,7 @@ import picocli.CommandLine.Model.OptionSpec;
             RegionsCommand.class,
             PlanCommand.class,
             KubernetesCommand.class,
+            ConvertAofCommand.class,
             LauncherCommand.Test.class,
             LauncherCommand.Lint.class,
             LauncherCommand.Package.class,

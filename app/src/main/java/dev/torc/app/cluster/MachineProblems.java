@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
  */
 public final class MachineProblems {
     /** Begins the problem that puts the cluster at risk, although its nodes and managers may all work. */
-    public static final String NOT_SERVING = "These machines serve no applications: ";
+    public static final String NOT_SERVING =
+            "These machines serve no applications, or fail the handshake with a peer: ";
 
     /** Begins the problem that an operator must choose between clusters, which also counts as a risk. */
     public static final String RIVALS = "The machines have the data of different clusters. ";

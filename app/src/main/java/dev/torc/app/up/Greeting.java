@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  * sends only the first four.
  *
  * @param process a random ID, by which a machine behind NAT recognizes itself
- * @param isServing whether its proxy has been ready, and still runs
+ * @param isServing whether its proxy has been ready and still runs, and no handshake with a peer fails
  * @param seesRivals whether it knows machines of different clusters, which may be unable to see each other
  */
 record Greeting(

@@ -120,7 +120,7 @@ final class GreetingPort implements AutoCloseable {
     }
 
     Answer call(Peer peer, Greeting own) {
-        return call(peer, own, tls);
+        return call(credentials, peer, own, tls);
     }
 
     /** Returns a peer that has answered with the installed TLS files, but does not with the given ones. */
@@ -128,11 +128,20 @@ final class GreetingPort implements AutoCloseable {
         return roll.answers().stream()
                 .filter(answer -> answer.greeting() != null && !roll.isOwn(answer))
                 .map(Answer::peer)
-                .filter(peer -> call(peer, roll.own(), candidate).greeting() == null)
+                .filter(peer -> call(credentials, peer, roll.own(), candidate).greeting() == null)
                 .findFirst();
     }
 
-    private Answer call(Peer peer, Greeting own, @Nullable SSLContext context) {
+    /** Returns a peer that answers with the previous TLS files but not with the candidate, before this port is open. */
+    static Optional<Peer> firstToRefuse(
+            Credentials credentials, Greeting own, SSLContext previous, SSLContext candidate) {
+        return own.peers().current().stream()
+                .filter(peer -> call(credentials, peer, own, previous).greeting() != null)
+                .filter(peer -> call(credentials, peer, own, candidate).greeting() == null)
+                .findFirst();
+    }
+
+    private static Answer call(Credentials credentials, Peer peer, Greeting own, @Nullable SSLContext context) {
         List<Secret> secrets = credentials.secrets();
         Answer answer = call(peer, own, secrets.getFirst(), context);
         return secrets.size() > 1 && answer.problem().equals(Answer.OTHER_SECRET)
@@ -140,7 +149,7 @@ final class GreetingPort implements AutoCloseable {
                 : answer;
     }
 
-    private Answer call(Peer peer, Greeting own, Secret secret, @Nullable SSLContext context) {
+    private static Answer call(Peer peer, Greeting own, Secret secret, @Nullable SSLContext context) {
         Socket plain = new Socket();
         String localHost = "";
         try (plain) {
@@ -173,7 +182,7 @@ final class GreetingPort implements AutoCloseable {
                     null,
                     localHost,
                     "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
-                            + (tls == null
+                            + (context == null
                                     ? "Does it use TLS, unlike this machine?"
                                     : "All machines need TLS, with certificates that name them and allow client and server authentication, from a CA that is in every machine's --tls-ca"));
         }

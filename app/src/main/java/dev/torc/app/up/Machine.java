@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,8 +77,12 @@ final class Machine {
                         data.sinceMs()),
                 System::currentTimeMillis);
         certificate = new MachineCertificate(options, directory);
-        certificate.install(listedSelf().map(Peer::host).orElse(null), notices::log);
+        certificate.install(listedSelf().map(Peer::host).orElse(null), this::firstToRefuseAtStart, notices::log);
         tls = options.hasTls() ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted()) : null;
+    }
+
+    private Optional<Peer> firstToRefuseAtStart(SSLContext previous, SSLContext candidate) {
+        return GreetingPort.firstToRefuse(credentials, membership.greeting(), previous, candidate);
     }
 
     /** Returns after a signal. */
@@ -92,8 +98,12 @@ final class Machine {
             notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump
                     + "' loads it into the running cluster.");
         }
+        for (Path aof : data.isInCluster() ? List.<Path>of() : data.otherAofDirectories()) {
+            notices.log("Ignoring the AOF in " + aof + ", because its name is not the node's appenddirname.");
+        }
         if (!options.proxyNeeds().hostsSessions()) {
-            notices.log("Because of --proxy, the proxy runs as a separate process, and its clients share connections instead of having sessions.");
+            notices.log(
+                    "Because of --proxy, the proxy runs as a separate process, and its clients share connections instead of having sessions.");
         }
         Peer first = membership.peers().current().getFirst();
         Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));
@@ -151,7 +161,7 @@ final class Machine {
     }
 
     /** Tries once to join, and returns this machine's address if it has. */
-    private @Nullable Peer join(PeerWatch watch, RollCall roll) throws IOException {
+    private @Nullable Peer join(PeerWatch watch, RollCall roll) throws IOException, InterruptedException {
         List<Answer> answers = roll.answers();
         Optional<Peer> known = knownSelf(roll);
         if (known.isEmpty()
@@ -177,13 +187,14 @@ final class Machine {
             return null;
         }
         membership.join(self, replaced, answers);
-        if (data.isStandalone() && !roll.hasOlderPeer()) {
-            adopt(self);
+        if (data.isStandalone() && !roll.hasOlderPeer() && !adopt(self)) {
+            return null;
         }
         return self;
     }
 
-    private void adopt(Peer self) throws IOException {
+    /** Returns false if a signal came first. */
+    private boolean adopt(Peer self) throws IOException, InterruptedException {
         Path file = data.adoptable();
         if (membership.peers().idOf(self) == 0) {
             throw new IOException("only a machine in --peers can adopt " + file + ". Move it to one of them, or away");
@@ -191,8 +202,25 @@ final class Machine {
         if (LinkProbe.of(self.isLoopback() ? self.host() : "127.0.0.1", self.port()) == LinkProbe.ACCEPTED) {
             throw new IOException("port " + self.port() + " is in use. Stop the server that owns " + file + " first");
         }
+        if (!StoredData.isRedisAof(file)) {
+            refound(self);
+            notices.log("The new cluster adopts " + data.adopt() + ", which is now in " + directory.node() + ".");
+            return true;
+        }
+        AofConverter converter = new AofConverter(new MemoryPlan(options), directory, notices);
+        FileTime written = StoredData.lastChange(file);
+        Path dump = converter.convert(file, stopped);
+        if (dump == null) {
+            return false;
+        }
+        if (!StoredData.lastChange(file).equals(written)) {
+            throw new IOException(file + " changed during its replay. Stop the server that owns it first");
+        }
         refound(self);
-        notices.log("The new cluster adopts " + data.adopt() + ", which is now in " + directory.node() + ".");
+        notices.log("The new cluster adopts the data of " + file + ". The original files are now in "
+                + data.adoptReplayed(file, dump) + ".");
+        converter.cleanUp();
+        return true;
     }
 
     private void grow(RollCall roll) throws IOException {
@@ -290,7 +318,8 @@ final class Machine {
     private void checkFiles(Peer self, PeerWatch watch, RollCall roll) {
         notices.problem("unused", data.unusedFiles());
         try {
-            certificate.renew(self.host(), candidate -> watch.firstToRefuse(candidate, roll));
+            certificate.renew(
+                    self.host(), roll.reachesAllMachines(), candidate -> watch.firstToRefuse(candidate, roll));
             notices.problem("tls", null);
         } catch (IOException e) {
             notices.problem("tls", MachineCertificate.refusal(e));

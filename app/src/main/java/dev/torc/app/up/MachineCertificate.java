@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
@@ -31,15 +32,33 @@ final class MachineCertificate {
         this.directory = directory;
     }
 
-    /** Installs the files at startup. After a refused renewal, the earlier copies stay in use while they work. */
-    void install(@Nullable String host, Consumer<String> log) throws IOException {
+    /**
+     * Installs the files at startup. After a refused renewal, the earlier copies stay in use while they work. Only
+     * running peers can object to another CA, because all machines may have been stopped to change it.
+     *
+     * @param refusingPeer finds a peer that accepts the previous files, but not the new ones
+     */
+    void install(
+            @Nullable String host,
+            BiFunction<SSLContext, SSLContext, Optional<Peer>> refusingPeer,
+            Consumer<String> log)
+            throws IOException {
         try {
-            renew(host, _ -> Optional.empty());
+            renew(host, true, candidate -> previous().flatMap(previous -> refusingPeer.apply(previous, candidate)));
         } catch (IOException e) {
             if (failure(directory.tlsKeys(), directory.tlsTrusted(), null) != null) {
                 throw e;
             }
             log.accept(refusal(e));
+        }
+    }
+
+    private Optional<SSLContext> previous() {
+        try {
+            return Optional.of(TlsClient.context(TlsConfig.ofKeys(directory.tlsKeys())
+                    .withClients(TlsConfig.ClientCertificates.YES, directory.tlsTrusted())));
+        } catch (IOException _) {
+            return Optional.empty(); // the first start with TLS
         }
     }
 
@@ -51,10 +70,13 @@ final class MachineCertificate {
      * Copies the files if they have changed.
      *
      * @param host this machine's name, if it is known. A renewal must not lose it
+     * @param doPeersDecide whether the peers that answer are enough. Otherwise the installed files stand in for the
+     *     other machines
      * @param refusingPeer tries the new files on the running peers
      * @throws IOException if the files are refused
      */
-    void renew(@Nullable String host, Function<SSLContext, Optional<Peer>> refusingPeer) throws IOException {
+    void renew(@Nullable String host, boolean doPeersDecide, Function<SSLContext, Optional<Peer>> refusingPeer)
+            throws IOException {
         if (options.certificate == null || options.key == null || options.authority == null) {
             Files.deleteIfExists(directory.tlsKeys());
             return;
@@ -72,7 +94,7 @@ final class MachineCertificate {
                     + ". It must be signed by --tls-ca, name this machine, and allow server and client authentication."
                     + " Pass a public CA's certificate as --tls-public-cert");
         }
-        if (!installed.isEmpty() && !trustEachOther(options.certificate, options.key, options.authority)) {
+        if (!doPeersDecide && !trustEachOther(options.certificate, options.key, options.authority)) {
             throw distrust("the running machines");
         }
         if (refusingPeer.apply(TlsClient.context(candidate)).orElse(null) instanceof Peer peer) {

@@ -63,6 +63,11 @@ record MemoryPlan(UpOptions options) {
         return "network-memory " + networkBytes + "\nrepl-backlog-size " + backlogBytes;
     }
 
+    /** Returns the memory for data while an AOF is replayed, before the other processes start. */
+    long replayBytes() {
+        return memoryBytes() - JVMS_BYTES;
+    }
+
     private long memoryBytes() {
         return options.memoryBytes > 0 ? (long) options.memoryBytes : MachineMemory.bytes();
     }

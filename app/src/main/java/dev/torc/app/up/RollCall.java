@@ -73,6 +73,11 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
                 .toList();
     }
 
+    /** Whether this machine and a running peer reject each other, so that the two could not continue alone. */
+    boolean hasFailedHandshake() {
+        return answers.stream().anyMatch(answer -> answer.isAlive() && answer.greeting() == null);
+    }
+
     boolean mayStart() {
         if (!answers.stream().map(Answer::peer).toList().equals(own.peers().current()) || isOutvoted()) {
             return false;
@@ -82,6 +87,11 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
         }
         boolean isUndecided = isContested() && !isMajority(own.cluster());
         return hasQuorum() && (!isUndecided || own.generation().soleManager() != null);
+    }
+
+    /** Whether there are other machines, and all of them are peers that have answered. */
+    boolean reachesAllMachines() {
+        return answers.size() > 1 && isListed() && unlisted.isEmpty() && count(_ -> true) == answers.size();
     }
 
     boolean hasQuorum() {

@@ -93,7 +93,8 @@ final class RunningMachine implements AutoCloseable {
             services.persist();
         }
         health.admitClients(isReady || arrival.isPartlyServed());
-        membership.announceServing(isReady && services.listens(Part.PROXY));
+        // The managers' probes only connect, so they miss a certificate that one peer rejects.
+        membership.announceServing(isReady && services.listens(Part.PROXY) && !roll.hasFailedHandshake());
         List<Peer> idle = roll.idlePeers();
         notices.quietProblem("idle", idle.isEmpty() ? null : MachineProblems.NOT_SERVING + idle + ".");
     }

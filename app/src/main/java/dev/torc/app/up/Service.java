@@ -67,29 +67,36 @@ final class Service implements Supervisor.Child {
         return reloads;
     }
 
-    @Override
-    public synchronized Process launch() throws IOException {
+    /** Prepares a {@code torc} command that ends with this process, and has a single output stream. */
+    static ProcessBuilder launcher(List<String> arguments) throws IOException {
         String launcher = System.getenv(LAUNCHER);
         if (launcher == null) {
             throw new IOException("'up' must be started by the 'torc' script");
         }
         List<String> command = new ArrayList<>(arguments);
         command.addFirst(launcher);
+        ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));
+        builder.environment().put("TORC_NO_BUILD", "1");
+        return builder.redirectErrorStream(true);
+    }
+
+    @Override
+    public synchronized Process launch() throws IOException {
+        List<String> command = new ArrayList<>(arguments);
         addAdminPort(part, command);
         if (part == Part.NODE && includes(Part.PROXY)) {
             command.addAll(
                     List.of("--with-proxy", "@" + configuration.directory().proxyOptions()));
             addAdminPort(Part.PROXY, command);
         }
-        ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));
+        ProcessBuilder builder = launcher(command);
         new AddressFile(configuration.directory().addresses()).passTo(builder);
-        builder.environment().put("TORC_NO_BUILD", "1");
         builder.environment()
                 .merge(
                         "TORC_JAVA_OPTS",
                         new MemoryPlan(configuration.options()).javaOptions(part),
                         (users, own) -> own + " " + users);
-        Process process = builder.redirectErrorStream(true).start();
+        Process process = builder.start();
         ReloadRequests requests = new ReloadRequests(process.getOutputStream());
         reloads = requests;
         Thread.ofPlatform().name("log-" + part).daemon().start(() -> forward(process, requests));

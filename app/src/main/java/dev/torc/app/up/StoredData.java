@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.persistence.RedisFiles;
 import dev.torc.settings.Settings;
 import dev.torc.storage.WholeFile;
 import dev.torc.topology.MalformedException;
@@ -76,7 +77,10 @@ final class StoredData {
     }
 
     private List<Path> leftovers() {
-        return Stream.concat(Stream.of(dump, journal), endingIn(".aof"))
+        // Redis leaves a partial temp-rewriteaof-PID.aof if it crashes during a rewrite.
+        Stream<Path> aofs =
+                endingIn(".aof").filter(file -> !file.toFile().getName().startsWith("temp-rewriteaof-"));
+        return Stream.concat(Stream.of(dump, journal), aofs)
                 .filter(Files::exists)
                 .toList();
     }
@@ -84,6 +88,18 @@ final class StoredData {
     /** Returns the dumps that are not named as the node's {@code dbfilename}. */
     List<Path> otherDumps() {
         return endingIn(".rdb").filter(file -> !file.equals(dump)).toList();
+    }
+
+    /** Returns the multi-part AOFs whose directories are not named as the node's {@code appenddirname}. */
+    List<Path> otherAofDirectories() {
+        return endingIn("")
+                .filter(path -> !path.equals(journal) && contains(path, ".*\\.manifest"))
+                .toList();
+    }
+
+    private static boolean contains(Path directory, String namePattern) {
+        return directory.toFile().list((_, name) -> name.matches(namePattern)) instanceof String[] names
+                && names.length > 0;
     }
 
     private Stream<Path> endingIn(String suffix) {
@@ -125,7 +141,7 @@ final class StoredData {
     /**
      * Returns the file or directory with a standalone server's current data.
      *
-     * @throws IOException if that is unclear, or a node cannot load it
+     * @throws IOException if that is unclear
      */
     Path adoptable() throws IOException {
         Path newest = leftovers().getFirst();
@@ -136,7 +152,8 @@ final class StoredData {
         }
         for (Path file : leftovers()) {
             if (isRedisAof(file) && (file.equals(newest) || (newest.equals(dump) && wasWrittenDuringDump(file)))) {
-                throw new IOException(conversionAdvice(file));
+                requireOnlyLog(file);
+                return file;
             }
         }
         // A dump may be newer than the journal and still lack the writes that arrived while it was saved.
@@ -151,14 +168,16 @@ final class StoredData {
         return newest;
     }
 
-    /** Without 'appendonly yes', Redis would load the stale dump, and save it with a new time. */
-    private String conversionAdvice(Path aof) {
-        return """
-                %1$s is a Redis AOF with writes that %2$s may lack, and Torc loads only the dump. To convert it:
-                  1. Start Redis with its previous configuration, plus: --appendonly yes --dir '%3$s' --dbfilename '%4$s'
-                  2. When it answers PING, check DBSIZE, and stop it with SHUTDOWN SAVE.
-                  3. Start 'torc up' again, as a user who can read the dump.
-                To give up those writes instead, move the AOF away""".formatted(aof, dump, directory.root(), dump.getFileName());
+    private void requireOnlyLog(Path aof) throws IOException {
+        if (contains(aof, "base-.*\\.rdb")) {
+            throw new IOException(aof + " has both Torc's journal and a Redis AOF. Move the outdated files away");
+        }
+        for (Path other : leftovers()) {
+            if (!other.equals(aof) && isRedisAof(other)) {
+                throw new IOException(
+                        "either " + aof + " or " + other + " may be the current AOF. Move the other away");
+            }
+        }
     }
 
     /** A dump has the data from when its save began, whereas its modification time is when that ended. */
@@ -168,44 +187,61 @@ final class StoredData {
             Matcher field = DUMP_START.matcher(new String(header, StandardCharsets.ISO_8859_1));
             return field.find()
                     && lastChange(aof).to(TimeUnit.SECONDS)
-                            > ByteBuffer.wrap(header)
+                            >= ByteBuffer.wrap(header)
                                     .order(ByteOrder.LITTLE_ENDIAN)
                                     .getInt(field.start(1));
         }
     }
 
-    private static boolean isRedisAof(Path path) throws IOException {
-        return filesIn(path).stream().anyMatch(file -> file.toString().endsWith(".aof"));
+    static boolean isRedisAof(Path path) throws IOException {
+        return filesIn(path).stream().anyMatch(file -> RedisFiles.isAppendOnly(file.toString()));
     }
 
     /** Gives a standalone server's newest data to the node. That step comes last, so a crash repeats the others. */
     synchronized Path adopt() throws IOException {
         Path newest = adoptable();
-        setAside(Stream.concat(leftovers().stream().filter(file -> !file.equals(newest)), Stream.of(directory.node())));
-        Files.createDirectories(directory.node());
-        UpDirectory.write(adoptionMark(), newest.toString());
+        prepareNode(newest, newSetAside());
         WholeFile.syncName(Files.move(newest, directory.node().resolve(newest.getFileName())));
         return newest;
+    }
+
+    /** Gives the node the dump of a replayed AOF, and returns where the AOF is now. A crash repeats the replay. */
+    synchronized Path adoptReplayed(Path aof, Path replayed) throws IOException {
+        Path target = newSetAside();
+        prepareNode(aof, target);
+        WholeFile.syncName(Files.move(replayed, directory.node().resolve(dump.getFileName())));
+        return setAside(Stream.of(aof), target);
+    }
+
+    private void prepareNode(Path adopted, Path target) throws IOException {
+        setAside(
+                Stream.concat(leftovers().stream().filter(file -> !file.equals(adopted)), Stream.of(directory.node())),
+                target);
+        Files.createDirectories(directory.node());
+        UpDirectory.write(adoptionMark(), adopted.toString());
     }
 
     /** Leaves this machine without data, and returns where the files are now. Its processes must have stopped. */
     synchronized Path setAsideAll() throws IOException {
         directory.dropManager();
-        Path target = setAside(Stream.concat(leftovers().stream(), Stream.of(directory.node())));
+        Path target = setAside(Stream.concat(leftovers().stream(), Stream.of(directory.node())), newSetAside());
         topology = new byte[0];
         formed = ClusterIdentity.NONE;
         return target;
     }
 
-    private Path setAside(Stream<Path> files) throws IOException {
-        Path target = directory.root().resolve("set-aside-" + Instant.now().toEpochMilli());
+    private Path newSetAside() {
+        return directory.root().resolve("set-aside-" + Instant.now().toEpochMilli());
+    }
+
+    private static Path setAside(Stream<Path> files, Path target) throws IOException {
         for (Path file : files.filter(Files::exists).toList()) {
             Files.move(file, Files.createDirectories(target).resolve(file.getFileName()));
         }
         return target;
     }
 
-    private static FileTime lastChange(Path path) throws IOException {
+    static FileTime lastChange(Path path) throws IOException {
         FileTime last = FileTime.fromMillis(0);
         for (Path file : filesIn(path)) {
             last = Collections.max(List.of(last, Files.getLastModifiedTime(file)));

@@ -55,11 +55,11 @@ class StoredDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"appendonly.aof", "cache.aof", "appendonlydir/appendonly.aof.1.incr.aof"})
-    void aRedisAofNeedsANewerDump(String aof) throws IOException {
+    void aRedisAofIsPreferredUnlessTheDumpIsNewer(String aof) throws IOException {
         leave("dump.rdb", 1);
         leave(aof, 2);
-        assertThatThrownBy(data::adopt).hasMessageContainingAll("--appendonly yes", "SHUTDOWN SAVE");
-        assertThat(root.resolve(aof)).exists();
+        leave("temp-rewriteaof-77.aof", 3);
+        assertThat(data.adoptable()).isEqualTo(root.resolve(Path.of(aof).getName(0)));
 
         leave("dump.rdb", 2);
         data.adopt();
@@ -79,10 +79,10 @@ class StoredDataTest {
     void aDumpLacksWhatTheAofReceivedDuringTheSave() throws IOException {
         // The save began in second 100, and has just ended.
         Files.writeString(root.resolve("dump.rdb"), "REDIS0010\372\5ctime\302\144\0\0\0", StandardCharsets.ISO_8859_1);
-        leave("appendonly.aof", 101);
-        assertThatThrownBy(data::adopt).hasMessageContaining("SHUTDOWN SAVE");
-
         leave("appendonly.aof", 100);
+        assertThat(data.adoptable()).hasFileName("appendonly.aof");
+
+        leave("appendonly.aof", 99);
         assertThat(data.adoptable()).hasFileName("dump.rdb");
     }
 
@@ -91,5 +91,34 @@ class StoredDataTest {
         leave("dump.rdb", 1);
         leave("dump-6379.rdb", 1);
         assertThat(data.otherDumps()).containsExactly(root.resolve("dump-6379.rdb"));
+    }
+
+    @Test
+    void aReplayedAofIsKeptWithItsDump() throws IOException {
+        leave("dump.rdb", 1);
+        leave("appendonly.aof", 2);
+        leave("run/replayed", 3);
+
+        Path kept = data.adoptReplayed(data.adoptable(), root.resolve("run/replayed"));
+
+        assertThat(root.resolve("node/dump.rdb")).hasContent("run/replayed");
+        assertThat(kept.resolve("appendonly.aof")).hasContent("appendonly.aof");
+        assertThat(kept.resolve("dump.rdb")).hasContent("dump.rdb");
+        assertThat(data.isStandalone()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cache.aof", "appendonlydir/base-0.rdb"})
+    void theOperatorChoosesBetweenTwoLogs(String other) throws IOException {
+        leave(other, 1);
+        leave("appendonlydir/appendonly.aof.manifest", 2);
+        assertThatThrownBy(data::adoptable).hasMessageContaining("Move the");
+    }
+
+    @Test
+    void anAofDirectoryWithAnotherNameIsFound() throws IOException {
+        leave("appendonlydir/appendonly.aof.manifest", 1);
+        leave("aof-6379/appendonly.aof.manifest", 1);
+        assertThat(data.otherAofDirectories()).containsExactly(root.resolve("aof-6379"));
     }
 }

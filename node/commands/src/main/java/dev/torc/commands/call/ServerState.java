@@ -46,6 +46,11 @@ public final class ServerState {
             return wallMs() * 1000;
         }
 
+        /** Whether {@link #wallMs} advances with real time, so that event loops need not read it in every turn. */
+        default boolean isRealTime() {
+            return true;
+        }
+
         /** Returns a random long; from any thread. */
         long random();
     }
@@ -224,6 +229,11 @@ public final class ServerState {
     /** Returns Unix milliseconds now. Commands use {@link Call#nowMs} instead. */
     public long wallMs() {
         return world.wallMs();
+    }
+
+    /** See {@link World#isRealTime}. */
+    public boolean isRealTime() {
+        return world.isRealTime();
     }
 
     /** Returns Unix microseconds now. */

@@ -63,7 +63,7 @@ final class LoopContext {
     final BusyLoops busyLoops;
     final SessionFactory factory;
 
-    private final LoopClock clock;
+    private final @Nullable LoopClock clock;
     final LoopLog log;
     final HeldReplies held;
     final TurnWrites writes;
@@ -85,7 +85,7 @@ final class LoopContext {
         this.busyLoops = factory.busyLoops;
         this.loop = loop;
         this.server = server;
-        this.clock = new LoopClock(server::wallMs, System::nanoTime);
+        this.clock = server.isRealTime() ? new LoopClock(server::wallMs, System::nanoTime) : null;
         this.network = server.settings().network;
         this.memory = new NetworkMemory(pages, budget);
         this.budget = budget;
@@ -111,7 +111,7 @@ final class LoopContext {
      * turn, it may have been replaced before a request was sent.
      */
     long nowMs() {
-        return server.cluster() != null ? server.wallMs() : clock.nowMs(loop.turnStartNs());
+        return clock == null || server.cluster() != null ? server.wallMs() : clock.nowMs(loop.turnStartNs());
     }
 
     /** Returns this loop's runner of memcached's requests. */

@@ -27,6 +27,7 @@ final class UpOperationsRun {
         UPGRADE,
         STOP,
         STOP_ALL,
+        RESTART_NODES,
         FREEZE,
         WIPE,
         WIPE_TWO,
@@ -84,11 +85,12 @@ final class UpOperationsRun {
                 case UPGRADE -> upgrade();
                 case STOP -> stop(one, two);
                 case STOP_ALL -> stopAll();
+                case RESTART_NODES -> restartNodes(one);
                 case FREEZE -> freeze(one);
                 case WIPE -> wipe(one, two);
                 case WIPE_TWO -> wipeTwo(one, two);
                 case WIPE_PEERS -> wipePeers(one);
-                case REPLACE -> replace(List.of(one));
+                case REPLACE -> replaceOne(one);
                 case REPLACE_TWO -> replaceTwo(one, two);
                 case RECOVER_NEEDLESSLY -> recoverNeedlessly(one, two);
                 case ISOLATE -> isolate(one, two);
@@ -125,12 +127,10 @@ final class UpOperationsRun {
                         "--dir /var/lib/torc --appendonly yes",
                         "redis-cli SAVE; sleep 0.1; redis-cli SET from aof; redis-cli SHUTDOWN NOSAVE"));
         operator.data.put("from", "aof");
-        String advice =
-                machines.run(one, "! torc up --peers " + one + ".example --secret-file " + UpOperator.secretFile(one));
-        machines.run(
-                one, redis.formatted(advice.replaceFirst("(?s).*plus: ([^\\n]*).*", "$1"), "redis-cli SHUTDOWN SAVE"));
-        start(two);
         operator.start(one);
+        machines.awaitLine(one, "Waiting for");
+        start(two);
+        machines.awaitLine(one, "adopts the data of /var/lib/torc/appendonlydir");
     }
 
     private void grow(String one, List<String> two) throws Exception {
@@ -172,6 +172,22 @@ final class UpOperationsRun {
     private void stopAll() throws Exception {
         machines.end(peers, ProcessHandle::destroyForcibly);
         start(peers);
+    }
+
+    private void restartNodes(String one) throws Exception {
+        List<String> addresses = peers.stream().map(hosts::forObservers).toList();
+        PlainWriter writer = new PlainWriter(addresses, operator.password(one, "password"));
+        try (writer) {
+            machines.run(one, "torc cluster restart");
+        }
+        operator.awaitHealth(one, 200);
+        try (RespConnection proxy = operator.connect(one)) {
+            assertThat(writer.count()).isPositive();
+            assertThat(writer.lost(proxy)).isEmpty();
+            proxy.expect("FLUSHALL");
+        }
+        operator.data.clear();
+        operator.write(one);
     }
 
     private void freeze(String one) throws Exception {
@@ -272,12 +288,34 @@ final class UpOperationsRun {
         return unused;
     }
 
+    private void replaceOne(String one) throws Exception {
+        List<String> _ = replace(List.of(one));
+        assertDrained(List.of(one));
+    }
+
+    /** A machine without power refuses no connection, so only its draining tells the nodes not to wait for it. */
+    private void assertDrained(List<String> replaced) throws Exception {
+        String host = peers.getFirst();
+        operator.settle(host);
+        hosts.isolate(replaced);
+        try (RespConnection admin = operator.connect(host)) {
+            admin.expect("AUTH", operator.password(host, "admin-password"));
+            hosts.await(
+                    "a change of users does not wait for " + replaced,
+                    () -> admin.call("ACL", "SETUSER", "user" + Time.nowNs())
+                            .text()
+                            .equals("OK"));
+        }
+        hosts.heal();
+    }
+
     private void replaceTwo(String one, List<String> two) throws Exception {
         String waiting = replace(two).getFirst();
         machines.awaitLine(waiting, "torc cluster recover");
         assertThat(machines.run(one, "! torc cluster rejoin")).contains("keeps its data");
         operator.follow(waiting, Files.readString(hosts.log(waiting)), one);
         operator.assertServes(one);
+        assertDrained(two);
     }
 
     /** The other two were only unreachable, and took writes that the recovery gives up. */

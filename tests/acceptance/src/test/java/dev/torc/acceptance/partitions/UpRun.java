@@ -49,6 +49,7 @@ final class UpRun {
         grow();
         writers.forEach(PlainWriter::close);
         turnOnTlsWithANewSecret();
+        restartWithAnUnknownCa("d");
         return "";
     }
 
@@ -166,6 +167,17 @@ final class UpRun {
                 .isEqualTo("1\n2\nhello\n");
         assertThat(machines.run("e", "torc backup --to backups && torc cluster status"))
                 .contains("shard-2");
+    }
+
+    private void restartWithAnUnknownCa(String host) throws Exception {
+        machines.end(List.of(host), ProcessHandle::destroy);
+        machines.run(
+                host,
+                "cd /etc/torc && openssl req -x509 -newkey rsa:2048 -nodes -keyout key2 -out cert2 -subj /CN=other -addext subjectAltName=IP:"
+                        + hosts.address(host) + " && cat cert cert2 > cas");
+        machines.start(host, "torc up --tls-cert /etc/torc/cert2 --tls-key /etc/torc/key2 --tls-ca /etc/torc/cas");
+        awaitReady();
+        assertThat(machines.run(host, "torc cluster status || true")).contains("Keeping the previous TLS files");
     }
 
     // ---- checks
