@@ -7,9 +7,8 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
-import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** XREAD: reads entries after an id from several streams, or with {@code +} the last one. It can wait for entries. */
 final class XreadCommand implements KeyWaiter {
@@ -18,8 +17,8 @@ final class XreadCommand implements KeyWaiter {
     /** For each key, the id after which entries are wanted. */
     private final StreamId[] after;
 
-    /** The keys whose id is {@code $}. */
-    private final BitSet fromEnd = new BitSet(0);
+    /** The id that each {@code $} stands for, by argument, once a hosted client is blocked. */
+    private Map<Integer, String> resolved = Map.of();
 
     private XreadCommand(ReadOptions options) {
         this.options = options;
@@ -34,6 +33,9 @@ final class XreadCommand implements KeyWaiter {
             if (options.timeoutMs == ReadOptions.NO_WAIT) {
                 call.reply().nullArray();
             } else {
+                if (call.client().hosted() != null) {
+                    command.resolveIds(call);
+                }
                 call.await(Record.STREAM, options.firstKey, options.keys, options.timeoutMs, command);
             }
         }
@@ -44,12 +46,20 @@ final class XreadCommand implements KeyWaiter {
             Stream stream = call.openStream(call.key(options.firstKey + i), Access.READ);
             int argument = options.firstId() + i;
             if (call.is(argument, "$") || call.is(argument, "+")) {
-                fromEnd.set(i, call.is(argument, "$"));
-                after[i] = fromEnd.get(i) ? stream.lastId() : StreamId.MIN;
+                after[i] = call.is(argument, "$") ? stream.lastId() : StreamId.MIN;
             } else if (call.is(argument, ">")) {
                 throw new CommandException(StreamErrors.NEW_OF_XREAD);
             } else {
                 after[i] = Ids.one(call, argument);
+            }
+        }
+    }
+
+    private void resolveIds(Call call) {
+        resolved = new HashMap<>();
+        for (int i = 0; i < options.keys; i++) {
+            if (call.is(options.firstId() + i, "$")) {
+                resolved.put(options.firstId() + i, after[i].toString());
             }
         }
     }
@@ -90,7 +100,7 @@ final class XreadCommand implements KeyWaiter {
 
     @Override
     public Map<Integer, String> resolvedArguments() {
-        return fromEnd.stream().boxed().collect(Collectors.toMap(i -> options.firstId() + i, i -> after[i].toString()));
+        return resolved;
     }
 
     @Override

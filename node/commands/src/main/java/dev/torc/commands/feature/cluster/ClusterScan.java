@@ -4,16 +4,14 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.data.collection.KeyPage;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.KeyspaceWalks;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.types.ValueType;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,19 +23,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Each process orders the keys of a slot by its own secret seed. So a cursor that another process has made begins
  * its slot again. All keys of a whole database count as keys of its home slot.
  */
-final class ClusterScan implements KeyspaceWalks.Visitor {
+final class ClusterScan {
     private static final int PROCESS_DIGITS = 8;
-    private static final int WALKED_AT_ONCE = 1000;
-
-    /** Most bytes of the heap for the keys of one reply, whatever its COUNT. */
-    private static final long COLLECTED_BYTES_MAX = 16 << 20;
-
-    private static final int OBJECT_BYTES = 24;
 
     private final Call call;
     private final WholeDatabases whole;
-    private final List<byte[]> keys = new ArrayList<>();
-    private long bytes;
+
     private long count = 10;
     private @Nullable String type;
 
@@ -69,7 +60,9 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         } else if (cursor != null && scan.onlySlot >= 0 && cursor.slot() != scan.onlySlot) {
             call.reply().error(ClusterErrors.CURSOR_OF_OTHER_SLOT);
         } else {
-            scan.reply(scan.goOn(cursor, view));
+            KeyPage page = new KeyPage(call, scan.type, scan::isShown);
+            ClusterCursor next = scan.goOn(cursor, view, page);
+            page.reply(next == null ? "0" : next.text());
         }
     }
 
@@ -101,7 +94,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
      *
      * @param cursor null at the iteration's start
      */
-    private @Nullable ClusterCursor goOn(@Nullable ClusterCursor cursor, ClusterView view) {
+    private @Nullable ClusterCursor goOn(@Nullable ClusterCursor cursor, ClusterView view, KeyPage page) {
         int ofPattern = whole.home(call.db(), pattern == 0 ? -1 : slotOfPattern(call.text(pattern)));
         int lowest = Math.max(0, Math.max(onlySlot, ofPattern));
         int highest = Math.min(onlySlot < 0 ? Slots.COUNT - 1 : onlySlot, ofPattern < 0 ? Slots.COUNT - 1 : ofPattern);
@@ -116,10 +109,10 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         while (last < highest && view.has(last + 1)) {
             last++;
         }
-        ClusterCursor next = walk(cursor);
+        ClusterCursor next = walk(cursor, page);
         ClusterView now = Objects.requireNonNull(call.server().cluster()).view();
         if (now.epoch() != view.epoch() || !view.has(first)) {
-            keys.clear(); // a slot may have left while it was walked, and its keys with it
+            page.clear(); // a slot may have left while it was walked, and its keys with it
             return cursor;
         }
         return next != null || last == highest ? next : ClusterCursor.startOf(last + 1);
@@ -138,19 +131,12 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
     }
 
     /** Walks on from a cursor. Returns the next one, or null at the end of slot {@link #last}. */
-    private @Nullable ClusterCursor walk(ClusterCursor from) {
+    private @Nullable ClusterCursor walk(ClusterCursor from, KeyPage page) {
         String process = call.server().process().runId().substring(0, PROCESS_DIGITS);
         boolean isOwn = from.isOf(process) && slotAt(from.position()) == first;
         long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(whole.has(call.db()) ? 0 : first);
-        for (long left = count; left > 0 && bytes < COLLECTED_BYTES_MAX; left -= WALKED_AT_ONCE) {
-            position = call.keyspace()
-                    .walks()
-                    .scan(call.db(), position, Math.min(left, WALKED_AT_ONCE), call.nowMs(), this);
-            if (position == 0 || slotAt(position) > last) {
-                return null;
-            }
-        }
-        return new ClusterCursor(process, (int) slotAt(position), position);
+        position = page.fill(position, count, at -> slotAt(at) > last);
+        return position == 0 ? null : new ClusterCursor(process, (int) slotAt(position), position);
     }
 
     /** Returns the home slot of the keys at a cursor of SCAN. */
@@ -159,26 +145,14 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         return slot < Slots.COUNT ? whole.home(call.db(), (int) slot) : slot;
     }
 
-    @Override
-    public void visit(long record) {
+    private boolean isShown(long record) {
         long layout = Record.layout(record);
         long key = Record.keyAddress(record, layout);
         int length = Record.keyLength(layout);
         int slot = whole.home(call.db(), Slots.of(key, length));
-        if (slot >= first
+        return slot >= first
                 && slot <= last
                 && (pattern == 0 || Glob.matches(call.address(pattern), call.length(pattern), key, length, false))
-                && (type == null || ValueType.ofRecord(record).name().equalsIgnoreCase(type))
-                && !call.keyspace().isOutdated(call.db(), record, call.nowMs())) {
-            keys.add(Record.keyToArray(record));
-            bytes += length + OBJECT_BYTES;
-        }
-    }
-
-    private void reply(@Nullable ClusterCursor next) {
-        Reply reply = call.reply();
-        reply.array(2);
-        reply.bulk(next == null ? "0" : next.text());
-        reply.bulks(keys);
+                && !call.keyspace().isOutdated(call.db(), record, call.nowMs());
     }
 }

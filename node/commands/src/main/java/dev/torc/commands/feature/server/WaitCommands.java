@@ -102,7 +102,7 @@ final class WaitCommands {
         return copies;
     }
 
-    /** Tells a client once that a failover has lost its writes. Other than hosted clients lose their connection. */
+    /** Fails once if a failover has lost writes of a hosted client, whose connection survives failovers. */
     private static void requireEarlierWrites(Call call) {
         if (call.client().hosted() instanceof HostedClient hosted
                 && HostedSessions.of(call.server()).hasLostWrites(hosted)) {
