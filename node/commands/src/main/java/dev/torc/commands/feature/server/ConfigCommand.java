@@ -44,7 +44,11 @@ final class ConfigCommand {
             return;
         }
         boolean local = call.client().connection().isLocal();
-        call.reply().okOrError(call.server().settings().set(call.texts(2), local));
+        String error = call.server().settings().set(call.texts(2), local);
+        if (error == null) {
+            UnsavedSettings.of(call.server()).add(call.texts(2));
+        }
+        call.reply().okOrError(error);
     }
 
     static void resetStatistics(Call call) {
@@ -53,11 +57,19 @@ final class ConfigCommand {
     }
 
     static void rewrite(Call call) {
-        // A hosted client's settings are stored when it sets them.
-        call.reply()
-                .okOrError(
-                        call.client().hosted() != null
-                                ? null
-                                : call.server().process().rewriteConfig());
+        UnsavedSettings unsaved = UnsavedSettings.of(call.server());
+        boolean isHosted = call.client().hosted() != null;
+        if (isHosted && unsaved.names().isEmpty()) {
+            call.reply().ok(); // its own CONFIG SET has stored each value
+            return;
+        }
+        String error = call.server().process().rewriteConfig();
+        if (error == null) {
+            unsaved.clear();
+        } else if (isHosted) {
+            error += ". These were set on the node's own port, so set them again on this one: "
+                    + String.join(", ", unsaved.names());
+        }
+        call.reply().okOrError(error);
     }
 }
