@@ -9,6 +9,7 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Persistence;
 import dev.torc.commands.call.environment.SlotLinks;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
@@ -162,7 +163,12 @@ public final class ClusterMember implements ServerCluster {
         coordination = service;
 
         ShardReplication control = new ShardReplication(
-                replication, clocks, encrypted, this::health, torc.persistence().storedJournal());
+                replication,
+                clocks,
+                encrypted,
+                this::health,
+                RunningScripts.of(server),
+                torc.persistence().storedJournal());
         shard = control;
         LocalNode started = new LocalNode(
                 announced,

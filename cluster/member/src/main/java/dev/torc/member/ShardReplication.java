@@ -1,5 +1,6 @@
 package dev.torc.member;
 
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.journal.JournalEnd;
 import dev.torc.replication.ClusterRole;
 import dev.torc.replication.primary.ConnectedReplica;
@@ -32,6 +33,7 @@ final class ShardReplication implements ShardControl {
     private boolean isExpected;
 
     private final Supplier<Health> health;
+    private final RunningScripts scripts;
     private final @Nullable JournalEnd stored;
 
     /**
@@ -43,9 +45,11 @@ final class ShardReplication implements ShardControl {
             ServerClocks clocks,
             boolean encrypted,
             Supplier<Health> health,
+            RunningScripts scripts,
             @Nullable JournalEnd stored) {
         this.replication = replication;
         this.health = health;
+        this.scripts = scripts;
         this.stored = stored;
         this.clocks = clocks;
         this.encrypted = encrypted;
@@ -183,6 +187,11 @@ final class ShardReplication implements ShardControl {
     @Override
     public Health health() {
         return health.get();
+    }
+
+    @Override
+    public long scriptNanos() {
+        return scripts.longestNs();
     }
 
     @Override

@@ -68,6 +68,11 @@ public final class Paths {
         return LEASES + "/" + shard;
     }
 
+    /** Returns the path of a shard's {@link BusyNote}, which has no folder for the same reason as a patch. */
+    public static String busy(String shard) {
+        return "/busy-" + shard;
+    }
+
     public static String request(String shard) {
         return REQUESTS + "/" + shard;
     }

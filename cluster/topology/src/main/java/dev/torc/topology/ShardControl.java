@@ -106,6 +106,11 @@ public interface ShardControl {
     /** Returns whether this node has loaded its files and can write. It gets no role before it has loaded. */
     Health health();
 
+    /**
+     * Returns for how long a script has stalled an event loop, or 0. Managers and replicas may hear nothing meanwhile.
+     */
+    long scriptNanos();
+
     /** Returns the epoch of the last frame in this node's journal, or 0 if it has no data or only part of a copy. */
     long epoch();
 

@@ -67,4 +67,9 @@ public record Timing(long nodeTimeoutNanos, long maxLagNanos) {
     public long replacementNanos() {
         return nodeTimeoutNanos * 40;
     }
+
+    /** Returns how long a primary may be silent because of scripts. By default, Redis Sentinel waits as long. */
+    public long busyNanos() {
+        return nodeTimeoutNanos * 10;
+    }
 }

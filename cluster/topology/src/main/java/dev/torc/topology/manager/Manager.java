@@ -242,7 +242,8 @@ public final class Manager {
                                 shard,
                                 (id, guard) -> guard != null && guard.watches(lease)
                                         ? guard
-                                        : new ShardGuard(id, lease, probes, clocks, plan, log))
+                                        : new ShardGuard(
+                                                id, lease, probes, new BusyCheck(coordination, id), clocks, plan, log))
                         .tick(election.steadySinceNanos(), view.requests.get(shard), formats, draft);
             }
         }

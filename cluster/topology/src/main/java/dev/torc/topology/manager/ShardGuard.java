@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * nothing happens.
  *
  * <p>A primary that renews its lease but answers neither the manager nor a replica (its event loop may hang) has the
- * lease revoked first. So has one whose writes wait for replicas that it does not reach, if these are enough to go on
- * without it. A primary that cannot write, as its disk is full, is asked to hand over.
+ * lease revoked first, but only after {@link Timing#busyNanos} if it runs a script. So has one whose writes wait for
+ * replicas that it does not reach, if these are enough to go on without it. A primary that cannot write, as its disk is
+ * full, is asked to hand over.
  *
  * <table>
  * <caption>States</caption>
@@ -55,6 +56,7 @@ final class ShardGuard {
     private final String id;
     private final Mirror<Lease> mirror;
     private final Probes probes;
+    private final BusyCheck busy;
     private final Clocks clocks;
     private final Plan plan;
     private final Consumer<String> log;
@@ -83,10 +85,18 @@ final class ShardGuard {
     /** Time since which the primary has been cut off from its replicas, or 0 if it is not. */
     private long cutOffSinceNanos;
 
-    ShardGuard(String id, Mirror<Lease> mirror, Probes probes, Clocks clocks, Plan plan, Consumer<String> log) {
+    ShardGuard(
+            String id,
+            Mirror<Lease> mirror,
+            Probes probes,
+            BusyCheck busy,
+            Clocks clocks,
+            Plan plan,
+            Consumer<String> log) {
         this.id = id;
         this.mirror = mirror;
         this.probes = probes;
+        this.busy = busy;
         this.clocks = clocks;
         this.plan = plan;
         this.log = log;
@@ -199,17 +209,26 @@ final class ShardGuard {
         boolean silent = probes.silentNanos(shard.primary()) >= timing.nodeTimeoutNanos();
         boolean late = now - mirror.seenNanos() >= 2 * timing.renewalNanos();
         enter(silent || late ? State.SUSPECTED : State.HEALTHY, lease);
-        if (silent && !late && lease.inSync().stream().anyMatch(replica -> sees(replica, Upstream.SILENT))) {
+        if (silent
+                && !late
+                && lease.inSync().stream().anyMatch(replica -> sees(replica, Upstream.SILENT))
+                && !isExcused(lease, probes.silentNanos(shard.primary()))) {
             revoke(lease, "answers nobody", draft);
         }
         boolean cutOff = !silent && !late && isCutOff(lease, shard);
         cutOffSinceNanos = !cutOff ? 0 : cutOffSinceNanos == 0 ? now : cutOffSinceNanos;
-        if (cutOff && now - cutOffSinceNanos >= timing.nodeTimeoutNanos()) {
+        if (cutOff
+                && now - cutOffSinceNanos >= timing.nodeTimeoutNanos()
+                && !isExcused(lease, now - cutOffSinceNanos)) {
             revoke(lease, "does not reach its replicas", draft);
         }
         if (shard.state() == Shard.State.REVIEW && state == State.HEALTHY) {
             draft.add(id + " is served again", draft.topology().with(shard.in(Shard.State.SERVED)));
         }
+    }
+
+    private boolean isExcused(Lease lease, long silentNanos) {
+        return silentNanos < timing.busyNanos() && busy.mayBeBusy(lease, mirror.version());
     }
 
     private void revoke(Lease lease, String why, Draft draft) {

@@ -33,6 +33,7 @@ final class InSyncList {
     private final Map<String, Long> caughtUp = new HashMap<>();
     private final Set<String> asked = new LinkedHashSet<>();
     private long awakeSinceNanos;
+    private long excusedNanos;
     private List<String> listed;
     private List<String> wanted;
 
@@ -80,6 +81,14 @@ final class InSyncList {
     }
 
     /**
+     * Keeps the replicas that lag only because a script has stalled their links for this long. Replies wait instead, so
+     * the shard still has a successor if the script never ends.
+     */
+    void excuse(long scriptNanos) {
+        excusedNanos = scriptNanos;
+    }
+
+    /**
      * Looks at the connected replicas and decides who should be listed.
      *
      * @param floor the offset that a replica must have to be listed now, however recent it is
@@ -98,7 +107,7 @@ final class InSyncList {
         List<String> dropped = new ArrayList<>();
         for (String process : listed) {
             // Replicas that lag are removed early, so that no reply has to wait for the commit.
-            boolean keepsUp = now - caughtUp.getOrDefault(process, beganNanos) <= maxLagNanos * 3 / 4;
+            boolean keepsUp = now - caughtUp.getOrDefault(process, beganNanos) <= maxLagNanos * 3 / 4 + excusedNanos;
             (keepsUp && isMember.test(process) ? next : dropped).add(process);
         }
         for (ReplicaProgress replica : connected) {

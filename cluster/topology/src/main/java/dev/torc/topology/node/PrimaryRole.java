@@ -1,5 +1,6 @@
 package dev.torc.topology.node;
 
+import dev.torc.topology.BusyNote;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Lease;
@@ -215,6 +216,20 @@ final class PrimaryRole implements Role {
             inSync.committed(list, next.acks());
             timing = asked;
             renewed(sentNanos, sentWallMillis);
+            if (control.scriptNanos() > 0) {
+                writeBusyNote();
+            }
+        });
+    }
+
+    /** A failed attempt is repeated with the next renewal. */
+    private void writeBusyNote() {
+        String path = Paths.busy(shard);
+        byte[] note = new BusyNote(node.process(), version).encode();
+        node.coordination().read(path, (outcome, found) -> {
+            if (outcome == Outcome.DONE) {
+                node.coordination().commit(List.of(Change.write(path, note, found)), _ -> {});
+            }
         });
     }
 

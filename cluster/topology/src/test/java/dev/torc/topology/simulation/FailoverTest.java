@@ -663,4 +663,43 @@ class FailoverTest {
             assertThat(world.invariants.topology().shard(SHARD).replicas()).containsExactly(replica);
         });
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aLongScriptCausesNoFailover(int acks) {
+        play(acks, 2, (world, primary) -> {
+            int before = world.invariants.promotions();
+            for (int seconds : List.of(4, 6, 25)) {
+                world.running(primary).replication.beginScript();
+                world.run(seconds * SECOND);
+                world.running(primary).replication.endScript();
+                awaitWrite(world, 2 * SECOND);
+                world.run(6 * SECOND);
+            }
+            assertThat(world.invariants.promotions()).isEqualTo(before);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = 1)
+    void aPrimaryWithAnEndlessScriptIsReplacedWithinFortySeconds(int acks) {
+        play(acks, 2, (world, primary) -> {
+            world.running(primary).replication.beginScript();
+            world.run(SECOND);
+            awaitWrite(world, 39 * SECOND);
+        });
+    }
+
+    @Test
+    void anEarlierScriptDoesNotExcuseAStuckPrimary() {
+        play(1, 2, (world, primary) -> {
+            world.running(primary).replication.beginScript();
+            world.run(6 * SECOND);
+            world.running(primary).replication.endScript();
+            world.run(3 * SECOND);
+            world.running(primary).service.stall();
+            world.run(SECOND);
+            awaitWrite(world, 8 * SECOND);
+        });
+    }
 }

@@ -69,6 +69,7 @@ final class Replication implements ShardControl {
     private List<String> required = List.of();
     private boolean held;
     private boolean diskIsFull;
+    private long scriptStartNanos;
     private boolean hasAbandonedFullSync;
     private boolean repliesStall;
     private final long loadNanos;
@@ -455,5 +456,20 @@ final class Replication implements ShardControl {
             return gone ? Upstream.GONE : Upstream.HEARD;
         }
         return node.nanos() - heardNanos < 4 * HEARTBEAT_NANOS ? Upstream.HEARD : Upstream.SILENT;
+    }
+
+    void beginScript() {
+        scriptStartNanos = node.nanos();
+        node.service.stall();
+    }
+
+    void endScript() {
+        scriptStartNanos = 0;
+        node.service.resume();
+    }
+
+    @Override
+    public long scriptNanos() {
+        return scriptStartNanos == 0 ? 0 : node.nanos() - scriptStartNanos;
     }
 }

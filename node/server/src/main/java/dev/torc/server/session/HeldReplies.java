@@ -3,6 +3,7 @@ package dev.torc.server.session;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.persistence.LoopLog;
 import dev.torc.transport.EventLoop;
 import java.util.ArrayDeque;
@@ -120,7 +121,7 @@ public final class HeldReplies {
 
     /**
      * Returns whether replicas have not confirmed a session's writes in time. Their time begins when this server's disk
-     * has the writes. A slow disk is no error: writers wait for it.
+     * has the writes. A slow disk or a long script is no error: writers wait for it.
      */
     private boolean isUnconfirmed(Session session) {
         long nowNs = server.nanoTime();
@@ -128,6 +129,10 @@ public final class HeldReplies {
             diskLateNs = nowNs;
         }
         long timeoutNs = log.replyTimeoutNs();
-        return nowNs - diskLateNs > timeoutNs && session.hasWaitedFor(timeoutNs);
+        return nowNs - diskLateNs > timeoutNs
+                && session.hasWaitedFor(timeoutNs)
+                && (timeoutNs < 0
+                        || session.hasWaitedFor(
+                                timeoutNs + RunningScripts.of(server).stallNs()));
     }
 }

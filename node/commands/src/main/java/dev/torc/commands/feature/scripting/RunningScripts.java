@@ -21,6 +21,12 @@ public final class RunningScripts implements AdmissionCheck {
             "UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the"
                     + " script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.";
 
+    /** A script of this age delays replication noticeably. */
+    private static final long STALL_NS = 200_000_000;
+
+    /** Time for replicas to reconnect after a stall. They pause for up to two seconds between attempts. */
+    private static final long RECOVERY_NS = 3_000_000_000L;
+
     private final ServerState server;
     private final List<ScriptRun> loops = new CopyOnWriteArrayList<>();
 
@@ -31,6 +37,11 @@ public final class RunningScripts implements AdmissionCheck {
     private final AtomicInteger endings = new AtomicInteger();
 
     private volatile boolean mayDebug;
+
+    // Guarded by this object's monitor.
+    private boolean isStalled;
+    private long stallStartNs;
+    private long stallSeenNs;
 
     private RunningScripts(ServerState server) {
         this.server = server;
@@ -115,6 +126,44 @@ public final class RunningScripts implements AdmissionCheck {
     /** Returns whether any script or function runs now. */
     public boolean isRunning() {
         return loops.stream().anyMatch(ScriptRun::isRunning);
+    }
+
+    /** Returns the age of the oldest running script, or 0 unless it stalls its event loop noticeably. */
+    public long longestNs() {
+        long nowNs = server.nanoTime();
+        long longestNs = 0;
+        for (ScriptRun loop : loops) {
+            longestNs = Math.max(longestNs, loop.ageNs(nowNs));
+        }
+        if (longestNs < STALL_NS) {
+            return 0;
+        }
+        synchronized (this) {
+            if (stallNs(nowNs) == 0 || nowNs - longestNs == stallStartNs || longestNs >= RECOVERY_NS) {
+                isStalled = true;
+                stallStartNs = nowNs - longestNs;
+                stallSeenNs = nowNs;
+            }
+        }
+        return longestNs;
+    }
+
+    /**
+     * Returns by how much to extend a timeout for replicas, whose links stall with a script's event loop. This is the
+     * time since the start of a long script that is running, or that {@link #longestNs} saw moments ago.
+     */
+    public long stallNs() {
+        return Math.max(longestNs(), stallNs(server.nanoTime()));
+    }
+
+    private synchronized long stallNs(long nowNs) {
+        isStalled &= nowNs - stallSeenNs < RECOVERY_NS;
+        return isStalled ? nowNs - stallStartNs : 0;
+    }
+
+    /** Runs SCRIPT KILL or FUNCTION KILL for a proxy in this process. Returns the error to reply, or null. */
+    public @Nullable String kill(boolean isFunction) {
+        return kill(isFunction ? ScriptKind.FUNCTION : ScriptKind.SCRIPT);
     }
 
     /**

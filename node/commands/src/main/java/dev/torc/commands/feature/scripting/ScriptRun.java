@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the time and memory of one event loop's scripts, and lets others stop them. Only {@link #kill},
- * {@link #isRunning} and {@link #slow} may be called by other threads.
+ * {@link #isRunning}, {@link #ageNs} and {@link #slow} may be called by other threads.
  */
 final class ScriptRun implements Budget {
 
@@ -92,6 +92,11 @@ final class ScriptRun implements Budget {
 
     boolean isRunning() {
         return running != null;
+    }
+
+    /** Returns how long the current script has run, or 0 without one. */
+    long ageNs(long nowNs) {
+        return isRunning() ? Math.max(0, nowNs - startNs) : 0;
     }
 
     void wrote() {
