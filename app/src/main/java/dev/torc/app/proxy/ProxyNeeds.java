@@ -16,6 +16,7 @@ public record ProxyNeeds(boolean hostsSessions, int maxClients) {
      * @throws IllegalArgumentException if an option is invalid
      */
     public static ProxyNeeds of(List<String> arguments) throws IOException {
-        return ProxyFile.read(ProxyFile.parse(arguments).configFile(), arguments).needs();
+        return ProxyFile.read(ProxyFile.parse(arguments).configFile(), arguments)
+                .needs();
     }
 }

@@ -399,7 +399,8 @@ final class ProxyOptions {
      * @throws IOException if a password file cannot be read
      */
     ProxySettings settings() throws IOException {
-        int threads = Objects.requireNonNullElse(chosenThreads, Runtime.getRuntime().availableProcessors());
+        int threads =
+                Objects.requireNonNullElse(chosenThreads, Runtime.getRuntime().availableProcessors());
         if (threads < 1 || clientsMax < 1 || megabytes < 16 || patienceMs < 0 || nodeTimeoutMs < 1 || requestsMax < 0) {
             throw new IllegalArgumentException(
                     "--threads, --maxclients, --memory, --patience, --node-timeout or --client-requests is too small"

@@ -103,7 +103,9 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
         if (hostsSessions()) {
             // The primary has the sessions of all machines.
             long machines = Math.max(USUAL_MACHINES, options.check().current().size());
-            text += "maxclients " + Math.clamp(machines * options.proxyNeeds().maxClients(), MIN_NODE_CLIENTS, Integer.MAX_VALUE) + "\n";
+            text += "maxclients "
+                    + Math.clamp(machines * options.proxyNeeds().maxClients(), MIN_NODE_CLIENTS, Integer.MAX_VALUE)
+                    + "\n";
         }
         if (credentials.spareSecret().orElse(null) instanceof Secret spare) {
             text += "cluster-extra-password " + spare.managerPassword(generation) + "\n";

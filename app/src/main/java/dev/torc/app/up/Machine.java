@@ -93,7 +93,8 @@ final class Machine {
                     + "' loads it into the running cluster.");
         }
         if (!options.proxyNeeds().hostsSessions()) {
-            notices.log("Because of --proxy, the proxy runs as a separate process, and its clients share connections instead of having sessions.");
+            notices.log(
+                    "Because of --proxy, the proxy runs as a separate process, and its clients share connections instead of having sessions.");
         }
         Peer first = membership.peers().current().getFirst();
         Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));

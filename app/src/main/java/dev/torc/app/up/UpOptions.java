@@ -2,8 +2,8 @@ package dev.torc.app.up;
 
 import dev.torc.app.proxy.ProxyNeeds;
 import dev.torc.terminal.Problem;
-import java.io.IOException;
 import dev.torc.terminal.Quantity;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

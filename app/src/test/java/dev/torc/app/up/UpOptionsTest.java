@@ -1,7 +1,5 @@
 package dev.torc.app.up;
 
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -9,9 +7,11 @@ import dev.torc.app.process.ArgumentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -67,7 +67,8 @@ class UpOptionsTest {
     void sessionsAreOnUnlessAnOptionNeedsASeparateProxy(String line, boolean expected, @TempDir Path directory)
             throws IOException {
         for (String option : List.of(line, "config " + Files.writeString(directory.resolve("proxy.conf"), line))) {
-            assertThat(OptionsFile.parse("file", "--proxy", option).proxyNeeds().hostsSessions()).isEqualTo(expected);
+            assertThat(OptionsFile.parse("file", "--proxy", option).proxyNeeds().hostsSessions())
+                    .isEqualTo(expected);
         }
     }
 }

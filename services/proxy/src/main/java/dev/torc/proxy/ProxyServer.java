@@ -209,7 +209,13 @@ public final class ProxyServer implements AutoCloseable {
                 throw new IOException("it is the admin port");
             }
             return listen(discovery.port(), tls) instanceof Listener listener
-                    ? new Sentinel(discovery, listener.port(), tls ? tlsPort() : port(), pages, this::isReady)
+                    ? new Sentinel(
+                            discovery,
+                            listener.port(),
+                            tls ? tlsPort() : port(),
+                            pages,
+                            this::isReady,
+                            other -> topology.isDown(other))
                     : null;
         } catch (IOException e) {
             LOG.warn(
@@ -269,7 +275,14 @@ public final class ProxyServer implements AutoCloseable {
 
     /** Whether clients can be served. Load balancers ask for it at {@code /health}. */
     private boolean isReady() {
-        return !draining && !state.isIsolated() && !state.placement().shards().isEmpty();
+        return !draining && !state.isIsolated() && !state.placement().shards().isEmpty() && !isStuckBesideReplica();
+    }
+
+    /** Whether a script holds up this proxy's event loops, although other machines serve all clients. */
+    private boolean isStuckBesideReplica() {
+        return node != null
+                && node.hosting().scripts().isBusy()
+                && !settings.discovery().isBesidePrimary(state.placement());
     }
 
     /**

@@ -44,6 +44,7 @@ public final class Forwarder implements AutoCloseable {
     private final ServerSocket listener;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private final Set<Link> halfOpen = ConcurrentHashMap.newKeySet();
+    private final Set<Link> dropped = ConcurrentHashMap.newKeySet();
     private volatile int serverPort;
     private volatile Filter requests = bytes -> bytes;
     private volatile Filter replies = bytes -> bytes;
@@ -118,6 +119,11 @@ public final class Forwarder implements AutoCloseable {
         resumed.countDown();
     }
 
+    /** Discards all further bytes of the open connections, like a firewall that has forgotten them. */
+    public void drop() {
+        dropped.addAll(links);
+    }
+
     /** Closes the open connections. New ones are still accepted. */
     public void cut() {
         List.copyOf(links).forEach(Link::close);
@@ -187,7 +193,9 @@ public final class Forwarder implements AutoCloseable {
                 if (count > 0) {
                     resumed.await();
                 }
-                out.write((toServer ? requests : replies).apply(Arrays.copyOf(buffer, count)));
+                if (!dropped.contains(link)) {
+                    out.write((toServer ? requests : replies).apply(Arrays.copyOf(buffer, count)));
+                }
             } while (count > 0 && (toServer || !cutsAfterReply));
         } catch (IOException | InterruptedException _) {
             // One side has closed its connection, and the other one follows.

@@ -1,24 +1,33 @@
 package dev.torc.server.hosting;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 
 /** Encodes the fields of a frame: numbers in 8 bytes, flags in one, and Latin-1 text after its length. */
 final class Fields {
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private ByteBuffer bytes = allocate(256);
+
+    private static ByteBuffer allocate(int capacity) {
+        return ByteBuffer.allocate(capacity).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private ByteBuffer room(int length) {
+        if (bytes.remaining() < length) {
+            bytes = allocate(2 * bytes.capacity() + length).put(bytes.flip());
+        }
+        return bytes;
+    }
 
     Fields add(long number) {
-        return add(ByteBuffer.allocate(Long.BYTES)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(number)
-                .array());
+        room(Long.BYTES).putLong(number);
+        return this;
     }
 
     Fields add(boolean flag) {
-        bytes.write(flag ? 1 : 0);
+        room(1).put((byte) (flag ? 1 : 0));
         return this;
     }
 
@@ -28,12 +37,12 @@ final class Fields {
     }
 
     Fields add(byte[] fields) {
-        bytes.writeBytes(fields);
+        room(fields.length).put(fields);
         return this;
     }
 
     byte[] bytes() {
-        return bytes.toByteArray();
+        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     static int integer(ByteBuffer from) {

@@ -33,6 +33,9 @@ public abstract class FrameLink implements ConnectionHandler {
     protected static final byte RESOLVED = 10;
     protected static final byte DEPARTED = 11;
     protected static final byte ENDED = 12;
+    protected static final byte PING = 13;
+    protected static final byte PONG = 14;
+    protected static final byte PROBE = 15;
 
     protected static final int PROGRESS_BYTES = 4 * Long.BYTES;
 

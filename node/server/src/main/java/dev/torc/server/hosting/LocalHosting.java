@@ -1,5 +1,6 @@
 package dev.torc.server.hosting;
 
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.transport.Connection;
 import dev.torc.transport.HandlerFactory;
 
@@ -16,4 +17,7 @@ public interface LocalHosting {
 
     /** Whether the caller stands in for an event loop that a script holds up, so that no task of that loop runs. */
     boolean isStandingIn();
+
+    /** Returns the scripts that may hold up the event loops. */
+    RunningScripts scripts();
 }

@@ -6,6 +6,7 @@ import dev.torc.store.lock.LongWait;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.Transport;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,13 @@ final class BusyLoops implements LongWait {
     private synchronized boolean goesOn(BusyResponder responder) {
         running = transport != null && transport.attend(responder);
         return running;
+    }
+
+    /** Returns a future that completes when each loop has ended its current turn. */
+    CompletableFuture<?> allHaveTurned() {
+        return CompletableFuture.allOf(loops.stream()
+                .map(loop -> CompletableFuture.runAsync(() -> {}, loop))
+                .toArray(CompletableFuture[]::new));
     }
 
     // ---- loops that wait for a script's keys

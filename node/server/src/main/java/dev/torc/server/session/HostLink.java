@@ -58,17 +58,28 @@ final class HostLink extends FrameLink implements SessionPort, SessionCarrier {
             session = new HostedSession(context, connection, Opening.decode(fields(payload, length)), this);
             return;
         }
+        if (type == PROBE && session == null) {
+            var _ = context.busyLoops.allHaveTurned().thenRunAsync(this::answerProbe, context.loop);
+            return;
+        }
         HostedSession open = Objects.requireNonNull(session, "no session is open");
         switch (type) {
             case DATA -> requireMemory(requests.append(payload, length));
             case LOG_IN -> open.logIn(Login.decode(fields(payload, length)));
             case RESUME -> open.resume(Resumption.decode(fields(payload, length)));
             case RECALL -> open.recall();
+            case PING -> append(PONG, 0);
             case CLOSE -> {
                 closeSession();
                 append(READY, 0);
             }
             default -> throw new IllegalArgumentException("unexpected frame type " + type);
+        }
+    }
+
+    private void answerProbe() {
+        if (append(READY, 0) != 0) {
+            connection.wake();
         }
     }
 

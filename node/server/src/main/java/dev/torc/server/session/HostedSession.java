@@ -175,7 +175,7 @@ final class HostedSession implements SessionHost, Connection {
             end();
         } else if (!session.hasOutput() && !session.holdsReplies()) {
             report();
-            if (session.wantsClose()) {
+            if (session.wantsClose() || hosted.mustDisconnect()) {
                 end();
             } else if (mayDepart) {
                 depart();

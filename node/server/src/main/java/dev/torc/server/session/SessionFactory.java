@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
 import dev.torc.protocol.reply.ErrorReply;
@@ -101,6 +102,11 @@ public final class SessionFactory implements HandlerFactory, LocalHosting {
                 && cluster.view().myself() instanceof ClusterView.Node self
                 && self.host().equals(host)
                 && (self.port() == port || self.tlsPort() == port);
+    }
+
+    @Override
+    public RunningScripts scripts() {
+        return RunningScripts.of(server);
     }
 
     @Override

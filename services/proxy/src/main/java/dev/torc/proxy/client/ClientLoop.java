@@ -32,6 +32,9 @@ public final class ClientLoop {
 
     private static final long CHECK_NS = 100_000_000;
 
+    /** A longer gap between two checks means that a command of the node has held up this loop. */
+    private static final long STALL_NS = 2_000_000_000L;
+
     /** Pause between two checks whether the nodes that report changed keys can be reached. */
     private static final long TRACKING_CHECK_NS = 1_000_000_000;
 
@@ -61,6 +64,7 @@ public final class ClientLoop {
 
     private Placement placement;
     private long nextTrackingCheckNs;
+    private long tickedNs;
 
     public ClientLoop(EventLoop loop, ProxyState proxy, LoopMemory memory) {
         this.loop = loop;
@@ -77,6 +81,7 @@ public final class ClientLoop {
         int hot = proxy.settings().hotKeys();
         this.hotKeys = hot == 0 ? null : new HotKeys(links.own(), placement, proxy.written(), hot);
         this.nextTrackingCheckNs = loop.turnStartNs();
+        this.tickedNs = loop.turnStartNs();
     }
 
     /**
@@ -116,8 +121,12 @@ public final class ClientLoop {
 
     /** Runs housekeeping. Returns after how many nanoseconds to run it again. */
     public long tick(long nowNs) {
+        if (proxy.localNode() != null && nowNs - tickedNs > STALL_NS) {
+            links.restartTimeouts(nowNs);
+        }
+        tickedNs = nowNs;
         links.check(nowNs);
-        sessions.links.check(nowNs);
+        sessions.links.check(nowNs, sessions.home());
         if (hotKeys != null) {
             hotKeys.check();
         }

@@ -90,6 +90,8 @@ final class ClientRequest extends Request {
      */
     boolean watched;
 
+    boolean isExec;
+
     /** Whether the request needs a connection of its own, because it may block or is a search. */
     boolean alone;
 

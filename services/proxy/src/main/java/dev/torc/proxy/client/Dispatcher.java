@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.UserCheck;
 import dev.torc.protocol.reply.Errors;
@@ -14,12 +15,14 @@ import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.link.Term;
 import dev.torc.proxy.merge.Merges;
+import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
+import dev.torc.server.hosting.LocalHosting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -123,6 +126,11 @@ final class Dispatcher {
             client.transaction().refused();
             return client.refuse(String.valueOf(refusal));
         }
+        if (loop.proxy().localNode() instanceof LocalHosting node
+                && node.isStandingIn()
+                && answersWhileBusy(client, spec, node.scripts())) {
+            return true;
+        }
         if (loop.proxy().pause().holds(spec)) {
             client.waitForPause();
             return false;
@@ -139,6 +147,24 @@ final class Dispatcher {
             client.tracking().taken();
         }
         return taken;
+    }
+
+    /** A script of the node in this process holds up this event loop, so no request can reach any node. */
+    private boolean answersWhileBusy(Client client, CommandSpec spec, RunningScripts scripts) {
+        if (client.transaction().isOpen() || !scripts.isBusy()) {
+            return false;
+        }
+        if (!spec.isAllowBusy()) {
+            return client.refuse(scripts.busyError());
+        }
+        boolean isFunction = spec.fullName().equals("function|kill");
+        if (!isFunction && !spec.fullName().equals("script|kill")) {
+            return false;
+        }
+        String error =
+                client.user() instanceof User user ? rights.refusal(user, spec, words, client.state().database) : null;
+        error = error == null ? scripts.kill(isFunction) : error;
+        return error == null ? client.answer(Answer.OK) : client.refuse(error);
     }
 
     private boolean isServedBeforeMemcached(CommandSpec spec) {

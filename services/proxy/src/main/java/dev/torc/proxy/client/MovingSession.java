@@ -243,6 +243,14 @@ final class MovingSession implements SessionUser {
     // ---- what the node reports
 
     @Override
+    public Expectation expectation() {
+        if (state != State.ATTACHED || !pending.isEmpty() && !is(Modes.BLOCKED)) {
+            return Expectation.REPLY;
+        }
+        return is(Modes.BLOCKED | Modes.IRRECOVERABLE) ? Expectation.EVENT : Expectation.NOTHING;
+    }
+
+    @Override
     public boolean wantsOutput() {
         return client.outputLength() < BUFFER_BYTES;
     }

@@ -432,6 +432,9 @@ final class RequestQueue {
             finish(request, "ERR not executed: " + why);
             goOn();
         } else {
+            if (request.isExec && loop.settings().hostsSessions()) {
+                client.closeAfterReplies(); // as with one shard; see HostedClient.mustDisconnect
+            }
             loop.stats().uncertain++;
             finish(request, "UNCERTAIN the command may or may not have been executed: " + why);
             goOn();

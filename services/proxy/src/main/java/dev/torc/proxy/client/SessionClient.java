@@ -89,6 +89,7 @@ final class SessionClient extends Client implements SessionCarrier {
 
     private boolean mayBeginSession() {
         return (routes.home() != null || routes.former() != null)
+                && (!loop().proxy().isStandingIn() || routes.isHomeLocal())
                 && !transaction().isOpen()
                 && !transaction().isWatching()
                 && !subscriptions().areThere()

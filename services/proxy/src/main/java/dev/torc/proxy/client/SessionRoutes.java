@@ -63,6 +63,12 @@ final class SessionRoutes {
         return links.open(node, opening, user);
     }
 
+    boolean isHomeLocal() {
+        return primary != null
+                && loop.proxy().localNode() instanceof LocalHosting local
+                && local.isAt(primary.host(), primary.port());
+    }
+
     boolean isHome(NodeAddress node) {
         return node.equals(primary);
     }

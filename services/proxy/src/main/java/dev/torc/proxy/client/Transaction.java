@@ -260,6 +260,7 @@ final class Transaction {
 
     private ClientRequest newRequest() {
         ClientRequest request = new ClientRequest(client.queue());
+        request.isExec = true;
         request.readOnly = readOnly;
         request.written = loop.hotKeys() == null ? null : written;
         return request;

@@ -71,6 +71,10 @@ final class UserLinks {
         all().forEach(links -> links.settings(now));
     }
 
+    void restartTimeouts(long nowNs) {
+        all().forEach(links -> links.restartTimeouts(nowNs));
+    }
+
     void retire(Predicate<NodeAddress> useless) {
         all().forEach(links -> links.retire(useless));
     }

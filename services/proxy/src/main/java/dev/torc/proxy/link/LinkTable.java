@@ -211,6 +211,11 @@ public final class LinkTable {
         }
     }
 
+    /** Forgives all silence so far, because this event loop has neither sent nor read anything. */
+    public void restartTimeouts(long nowNs) {
+        all.forEach(link -> link.restartTimeout(nowNs));
+    }
+
     /** Closes the connections of nodes that were silent for too long. */
     public void check(long nowNs) {
         while (!idle.isEmpty() && nowNs - idle.getFirst().sinceNs > IDLE_NS) {

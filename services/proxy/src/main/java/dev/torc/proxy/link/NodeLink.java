@@ -565,6 +565,10 @@ public final class NodeLink implements ConnectionHandler {
         }
     }
 
+    void restartTimeout(long nowNs) {
+        aliveNs = nowNs;
+    }
+
     long silenceMaxNs(LinkSettings settings) {
         boolean runsScripts = stats.isPrimary() && LinkKind.isForPrimary(kind);
         return (runsScripts ? BusyProbes.withMargin(settings.answerMs()) : settings.answerMs()) * 1_000_000;

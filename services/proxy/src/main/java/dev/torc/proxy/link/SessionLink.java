@@ -2,6 +2,7 @@ package dev.torc.proxy.link;
 
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.memory.Memory;
+import dev.torc.proxy.link.SessionUser.Expectation;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.server.hosting.FrameLink;
 import dev.torc.server.hosting.Login;
@@ -16,6 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The proxy's end of a link that carries one client's session to a node in another process. */
 final class SessionLink extends FrameLink implements SessionHost {
+    /** Silent rounds before a subscriber's or blocked client's link is pinged. There may be thousands of them. */
+    private static final int EVENT_ROUNDS = 15;
+
+    /** One probe is no proof, because a slow command can begin right after it, before the PING is read. */
+    private static final int PROBES_MAX = 3;
+
+    /** Bounds the frames that pile up for a node that does not read. */
+    private static final int CLOSING_MAX = 16;
+
     private final SessionLinks links;
     final NodeAddress node;
 
@@ -28,6 +38,18 @@ final class SessionLink extends FrameLink implements SessionHost {
     /** Whether reading has stopped because the client does not read. */
     private boolean isStalled;
 
+    private boolean isProbe;
+    private boolean hasSessionEnded;
+
+    /** Closed sessions whose READY is still to come. All frames until then are theirs. */
+    private int closing;
+
+    private int silentRounds;
+    private boolean isPinged;
+
+    /** Probes that the node has answered since the unanswered PING. */
+    private int probes;
+
     SessionLink(SessionLinks links, NodeAddress node, Connection connection, LoopMemory memory) {
         super(connection, memory.pool(), memory.readAddress());
         this.links = links;
@@ -35,14 +57,30 @@ final class SessionLink extends FrameLink implements SessionHost {
         this.sinceNs = connection.loop().turnStartNs();
     }
 
-    void greet(String secret) {
+    /** @param asProbe whether the link becomes free only when all of the node's event loops have had a turn */
+    void greet(String secret, boolean asProbe) {
+        isProbe = asProbe;
         appendGreeting(LinkKind.command("AUTH", ClusterSecret.USER, secret));
         appendGreeting(LinkKind.command("TORC", "HOST", Integer.toString(VERSION)));
     }
 
     void open(Opening opening, SessionUser by) {
         user = by;
-        send(OPEN, opening.encode());
+        hasSessionEnded = false;
+        heard();
+        sendWithNext(OPEN, opening.encode());
+    }
+
+    /** A client that connects for one request thus costs one packet each way, as on a shared connection. */
+    private void sendWithNext(byte type, byte[] payload) {
+        append(type, payload);
+        links.flushSoon(this);
+    }
+
+    void flushNow() {
+        if (outputLength() > 0) {
+            connection.wake();
+        }
     }
 
     private void send(byte type, byte[] payload) {
@@ -97,9 +135,17 @@ final class SessionLink extends FrameLink implements SessionHost {
 
     @Override
     public void close() {
+        boolean isIdle = user == null ? hasSessionEnded : user.expectation() == Expectation.NOTHING && !isStalled;
         user = null;
-        if (!wantsClose()) {
-            sinceNs = connection.loop().turnStartNs();
+        if (wantsClose()) {
+            return;
+        }
+        sinceNs = connection.loop().turnStartNs();
+        if (isIdle && closing < CLOSING_MAX) {
+            closing++;
+            sendWithNext(CLOSE, new byte[0]);
+            links.free(this);
+        } else {
             send(CLOSE, new byte[0]);
             links.expect(this);
         }
@@ -111,11 +157,43 @@ final class SessionLink extends FrameLink implements SessionHost {
         breakOff();
     }
 
+    // ---- silence
+
+    private void heard() {
+        silentRounds = 0;
+        isPinged = false;
+        probes = 0;
+    }
+
+    /** Counts a round of silence, and pings if that is due. Returns whether an earlier round's PING is unanswered. */
+    boolean checkSilence() {
+        Expectation expected = user == null || isStalled ? Expectation.NOTHING : user.expectation();
+        if (expected == Expectation.NOTHING) {
+            heard();
+        } else if (isPinged) {
+            return true;
+        } else if (++silentRounds > (expected == Expectation.REPLY ? 1 : EVENT_ROUNDS)) {
+            isPinged = true;
+            send(PING, new byte[0]);
+        }
+        return false;
+    }
+
+    /** Notes that the node has answered a probe. Returns whether only the network can explain this link's silence. */
+    boolean countProbe() {
+        return isPinged && ++probes >= PROBES_MAX;
+    }
+
+    boolean isProbe() {
+        return isProbe;
+    }
+
     // ---- input
 
     /** Reads the lines that answer the greeting, and then frames. */
     @Override
     protected int parse(long address, int length) {
+        heard();
         int done = 0;
         while (greetingReplies > 0) {
             String rest = Memory.toLatin1(address + done, length - done);
@@ -127,24 +205,45 @@ final class SessionLink extends FrameLink implements SessionHost {
                 links.refused(node, rest.substring(0, end));
                 breakOff();
             } else if (--greetingReplies == 0) {
-                handle(READY, 0, 0);
+                greeted();
             }
             done += end + 2;
         }
         return done + super.parse(address + done, length - done);
     }
 
+    private void greeted() {
+        if (isProbe) {
+            append(PROBE, 0);
+        } else {
+            ready();
+        }
+    }
+
+    private void ready() {
+        if (isProbe) {
+            isProbe = false;
+            links.probed(node);
+        }
+        sinceNs = connection.loop().turnStartNs();
+        links.free(this);
+    }
+
     @Override
     protected void handle(byte type, long payload, int length) {
+        if (closing > 0 || type == PONG) {
+            closing -= type == READY ? 1 : 0;
+            return;
+        }
         if (!(user instanceof SessionUser to)) {
             if (type == READY) {
-                sinceNs = connection.loop().turnStartNs();
-                links.free(this);
+                ready();
             }
             return;
         }
         if (type == DEPARTED || type == ENDED) {
             user = null;
+            hasSessionEnded = type == ENDED;
         }
         switch (type) {
             case DATA -> to.output(payload, length);

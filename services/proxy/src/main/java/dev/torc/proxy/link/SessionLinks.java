@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -20,6 +21,10 @@ import org.slf4j.LoggerFactory;
 /**
  * One event loop's pool of links for hosted sessions. A link outlives its session, so a client that connects for each
  * request causes no connection or TLS handshake with the node.
+ *
+ * <p>A silent link may be broken, or its node may run a slow command, so it has no fixed timeout. It counts as lost
+ * when it leaves a PING unanswered, while <i>probes</i> on new links show that all of the node's event loops are
+ * running. A node that answers nothing at all is either replaced, or the proxy finds itself isolated.
  */
 public final class SessionLinks {
     private static final Logger LOG = LoggerFactory.getLogger(SessionLinks.class);
@@ -31,7 +36,14 @@ public final class SessionLinks {
     private static final long REDIAL_NS = 20_000_000;
     private static final long REFUSAL_NS = 30_000_000_000L;
 
+    /** How long a frame waits for a request to travel with. */
+    private static final long FLUSH_NS = 2_000_000;
+
+    /** Silent links are checked so many times per node timeout, which is about what it takes to give one up. */
+    private static final int ROUNDS = 5;
+
     private final class Pool {
+        final Set<SessionLink> all = new HashSet<>();
         final SequencedSet<SessionLink> free = new LinkedHashSet<>();
 
         /** Links that will be free when the node has answered their greeting or their CLOSE. */
@@ -46,12 +58,15 @@ public final class SessionLinks {
     private final LinkTable table;
     private final Supplier<LinkSettings> settings;
     private final Map<NodeAddress, Pool> pools = new HashMap<>();
+    private final Set<SessionLink> unflushed = new LinkedHashSet<>();
     private int size;
+    private long roundNs;
 
     public SessionLinks(EventLoop loop, LinkTable table, Supplier<LinkSettings> settings) {
         this.loop = loop;
         this.table = table;
         this.settings = settings;
+        this.roundNs = loop.turnStartNs();
     }
 
     /** Returns the number of links. Other threads may get a slightly old one. */
@@ -75,12 +90,12 @@ public final class SessionLinks {
         }
         if (pool.expected.size() < Math.min(OPENING_MAX, pool.waiting.size())
                 && loop.turnStartNs() - pool.redialNs >= 0) {
-            dial(node, pool);
+            dial(node, pool, false);
         }
         return link;
     }
 
-    private void dial(NodeAddress node, Pool pool) {
+    private void dial(NodeAddress node, Pool pool, boolean asProbe) {
         node.refresh();
         if (!(node.resolved() instanceof InetSocketAddress address
                 && settings.get().secret() instanceof String secret)) {
@@ -91,7 +106,8 @@ public final class SessionLinks {
                 SessionLink link = new SessionLink(this, node, connection, table.memory());
                 size++;
                 pool.expected.add(link);
-                link.greet(secret);
+                pool.all.add(link);
+                link.greet(secret, asProbe);
                 return link;
             });
         } catch (IllegalStateException e) {
@@ -118,21 +134,65 @@ public final class SessionLinks {
         table.stats(node).lost(requests);
     }
 
-    /** Closes the links that nobody has needed for a while, and those whose node does not answer. */
-    public void check(long nowNs) {
+    /**
+     * Closes the links that nobody has needed for a while, and looks after silent ones.
+     *
+     * @param home the node that keeps one free link, so that a rare client pays for no handshake
+     */
+    public void check(long nowNs, @Nullable NodeAddress home) {
         long answerNs = settings.get().answerMs() * 1_000_000;
-        for (Pool pool : pools.values()) {
-            while (!pool.free.isEmpty() && nowNs - pool.free.getFirst().sinceNs > IDLE_NS) {
+        if (nowNs - roundNs < answerNs / ROUNDS) {
+            return;
+        }
+        roundNs = nowNs;
+        pools.forEach((node, pool) -> {
+            int kept = node.equals(home) ? 1 : 0;
+            while (pool.free.size() > kept && nowNs - pool.free.getFirst().sinceNs > IDLE_NS) {
                 pool.free.removeFirst().breakOff();
             }
-            pool.expected.stream()
-                    .filter(link -> nowNs - link.sinceNs > answerNs)
-                    .toList()
-                    .forEach(SessionLink::breakOff);
-        }
+            boolean isAnySilent = false;
+            for (SessionLink link : List.copyOf(pool.all)) {
+                isAnySilent |= link.checkSilence();
+                if (pool.expected.contains(link) && nowNs - link.sinceNs > answerNs) {
+                    link.breakOff();
+                }
+            }
+            if (isAnySilent && pool.expected.stream().noneMatch(SessionLink::isProbe)) {
+                dial(node, pool, true);
+            }
+        });
     }
 
     // ---- what links report
+
+    void flushSoon(SessionLink link) {
+        if (unflushed.isEmpty()) {
+            loop.schedule(this::flush, FLUSH_NS);
+        }
+        unflushed.add(link);
+    }
+
+    private void flush() {
+        unflushed.forEach(SessionLink::flushNow);
+        unflushed.clear();
+    }
+
+    void probed(NodeAddress node) {
+        Pool pool = pool(node);
+        int lost = 0;
+        for (SessionLink link : List.copyOf(pool.all)) {
+            if (link.countProbe()) {
+                link.breakOff();
+                lost++;
+            }
+        }
+        if (lost > 0) {
+            LOG.warn("{} answers new connections, but {} older ones are silent; replacing them", node, lost);
+            while (!pool.free.isEmpty()) {
+                pool.free.removeFirst().breakOff(); // the network has probably dropped these too
+            }
+        }
+    }
 
     void expect(SessionLink link) {
         pool(link.node).expected.add(link);
@@ -159,6 +219,7 @@ public final class SessionLinks {
     void closed(SessionLink link, boolean wasGreeted) {
         Pool pool = pool(link.node);
         size--;
+        pool.all.remove(link);
         pool.free.remove(link);
         pool.expected.remove(link);
         if (!wasGreeted) {

@@ -14,7 +14,13 @@ import java.util.UUID;
  * @param sentinels without the one that answers
  */
 record Group(String name, Address master, List<Address> replicas, List<Address> sentinels) {
-    record Address(String host, int port) {
+    /** @param isDown whether the managers get no answer from the machine's node */
+    record Address(String host, int port, boolean isDown) {
+        /** Not for the master: it is either about to be replaced, or busy with a script that its clients wait for. */
+        String flags(String role) {
+            return isDown ? "s_down," + role + ",disconnected" : role;
+        }
+
         /** Returns a stable ID in the form of Redis's, on which all proxies agree. */
         String id() {
             return "0".repeat(8)
@@ -47,12 +53,12 @@ record Group(String name, Address master, List<Address> replicas, List<Address> 
                         out,
                         replica.toString(),
                         replica,
-                        "slave",
+                        replica.flags("slave"),
                         List.of(
                                 "role-reported",
                                 "slave",
                                 "master-link-status",
-                                "ok",
+                                replica.isDown ? "err" : "ok",
                                 "master-host",
                                 master.host,
                                 "master-port",
@@ -60,7 +66,8 @@ record Group(String name, Address master, List<Address> replicas, List<Address> 
             }
             case "sentinels" -> {
                 out.array(sentinels.size());
-                sentinels.forEach(sentinel -> describe(out, sentinel.id(), sentinel, "sentinel", List.of()));
+                sentinels.forEach(
+                        sentinel -> describe(out, sentinel.id(), sentinel, sentinel.flags("sentinel"), List.of()));
             }
             default -> {
                 return Answer.error("ERR unknown subcommand '" + words.get(1)

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,22 +38,30 @@ public final class Sentinel {
     private final int clientPort;
     private final PageHeap pages;
     private final BooleanSupplier isReady;
+    private final Predicate<NodeAddress> isDown;
     private final NetworkMemory.Budget budget = new NetworkMemory.Budget(MEMORY_BYTES);
     private final Map<EventLoop, Buffers> buffers = new ConcurrentHashMap<>();
     private final Set<SentinelClient> clients = ConcurrentHashMap.newKeySet();
     private final AtomicLong ids = new AtomicLong();
-    private volatile @Nullable Group machines;
+    private volatile @Nullable Shard announced;
 
     /**
      * @param port the Sentinel port in use
      * @param clientPort this proxy's port for applications
      */
-    public Sentinel(DiscoverySettings settings, int port, int clientPort, PageHeap pages, BooleanSupplier isReady) {
+    public Sentinel(
+            DiscoverySettings settings,
+            int port,
+            int clientPort,
+            PageHeap pages,
+            BooleanSupplier isReady,
+            Predicate<NodeAddress> isDown) {
         this.settings = settings;
         this.port = port;
         this.clientPort = clientPort;
         this.pages = pages;
         this.isReady = isReady;
+        this.isDown = isDown;
     }
 
     public int port() {
@@ -87,10 +96,20 @@ public final class Sentinel {
         Shard shard = Objects.requireNonNullElse(
                 placement.channelShard(), placement.shards().getFirst());
         Address master = shifted(shard.primary(), clientPort - own.port());
-        Group before = machines;
-        machines = new Group(
+        Shard last = announced;
+        announced = shard;
+        if (last != null && !last.primary().equals(shard.primary())) {
+            Address before = shifted(last.primary(), clientPort - own.port());
+            String text = "%s %s %s %s %s"
+                    .formatted(settings.name(), before.host(), before.port(), master.host(), master.port());
+            clients.forEach(client -> client.publish("+switch-master", text));
+        }
+    }
+
+    private Group describe(Shard shard, NodeAddress own) {
+        return new Group(
                 settings.name(),
-                master,
+                shifted(shard.primary(), clientPort - own.port()),
                 shard.replicas().stream()
                         .map(node -> shifted(node, clientPort - own.port()))
                         .toList(),
@@ -98,20 +117,10 @@ public final class Sentinel {
                         .filter(node -> !node.equals(own))
                         .map(node -> shifted(node, port - own.port()))
                         .toList());
-        if (before != null && !before.master().equals(master)) {
-            String text = "%s %s %s %s %s"
-                    .formatted(
-                            settings.name(),
-                            before.master().host(),
-                            before.master().port(),
-                            master.host(),
-                            master.port());
-            clients.forEach(client -> client.publish("+switch-master", text));
-        }
     }
 
-    private static Address shifted(NodeAddress node, int distance) {
-        return new Address(node.host(), node.port() + distance);
+    private Address shifted(NodeAddress node, int distance) {
+        return new Address(node.host(), node.port() + distance, isDown.test(node));
     }
 
     /** Returns null if this proxy's view may be outdated. */
@@ -119,10 +128,10 @@ public final class Sentinel {
         if (!isReady.getAsBoolean()) {
             return null;
         }
-        if (settings.ownNode() != null) {
-            return machines;
+        if (settings.ownNode() instanceof NodeAddress own) {
+            return announced instanceof Shard shard ? describe(shard, own) : null;
         }
         String host = asking.localAddress().replaceAll("^\\[|]?:\\d+$", "");
-        return new Group(settings.name(), new Address(host, clientPort), List.of(), List.of());
+        return new Group(settings.name(), new Address(host, clientPort, false), List.of(), List.of());
     }
 }

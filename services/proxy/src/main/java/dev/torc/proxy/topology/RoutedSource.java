@@ -68,6 +68,11 @@ public final class RoutedSource implements TopologySource {
     }
 
     @Override
+    public boolean isDown(NodeAddress node) {
+        return cluster != null && cluster.isDown(node);
+    }
+
+    @Override
     public void close() {
         if (cluster != null) {
             cluster.close();

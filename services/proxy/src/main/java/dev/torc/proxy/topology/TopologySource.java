@@ -18,6 +18,11 @@ public interface TopologySource extends AutoCloseable {
         return SharedSettings.DEFAULT_TIMEOUT_MILLIS;
     }
 
+    /** Whether the managers get no answer from a node. Returns false if this source cannot tell. */
+    default boolean isDown(NodeAddress node) {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -5,6 +5,7 @@ import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.text.Plural;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
+import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
@@ -44,6 +45,8 @@ public final class WatchedManagers implements TopologySource {
     private final Consumer<Placement> listener;
     private final CountDownLatch found = new CountDownLatch(1);
     private volatile Placement placement = ClusterPlacement.of(List.of());
+    private volatile Topology known = Topology.EMPTY;
+    private volatile FailedNodes failed = FailedNodes.NONE;
     private volatile long nodeTimeoutMs = SharedSettings.DEFAULT_TIMEOUT_MILLIS;
 
     /**
@@ -72,6 +75,7 @@ public final class WatchedManagers implements TopologySource {
         this.coordination = new ZooKeeperCoordination(managers, answers);
         this.tree = new PatchingCoordination(coordination);
         coordination.watch(Paths.TOPOLOGY, this::read);
+        coordination.watch(Paths.FAILED, () -> coordination.read(Paths.FAILED, this::takeFailed));
         coordination.watch(
                 Paths.SETTINGS,
                 () -> coordination.read(Paths.SETTINGS, (_, found) -> {
@@ -86,6 +90,23 @@ public final class WatchedManagers implements TopologySource {
         return nodeTimeoutMs;
     }
 
+    /** Only a shard's members count, because a replaced node may have had the same address. */
+    @Override
+    public boolean isDown(NodeAddress address) {
+        Topology topology = known;
+        return failed.ids().stream()
+                .anyMatch(id -> topology.shardOf(id) != null
+                        && topology.node(id) instanceof Node node
+                        && node.host().equals(address.host())
+                        && (tls ? node.tlsPort() : node.port()) == address.port());
+    }
+
+    private void takeFailed(Outcome outcome, @Nullable Versioned value) {
+        if (outcome == Outcome.DONE) {
+            failed = value == null ? FailedNodes.NONE : FailedNodes.decode(value.value());
+        }
+    }
+
     private void read() {
         tree.read(Paths.TOPOLOGY, this::answered);
     }
@@ -95,7 +116,8 @@ public final class WatchedManagers implements TopologySource {
             return; // the next notice comes once managers are connected, or the cluster exists
         }
         try {
-            Placement now = placement(TopologyFormat.decode(value.value()));
+            known = TopologyFormat.decode(value.value());
+            Placement now = placement(known);
             if (!now.equals(placement) && !now.shards().isEmpty()) {
                 LOG.info("The topology has changed: {}", Plural.of(now.shards().size(), "shard"));
                 placement = now;

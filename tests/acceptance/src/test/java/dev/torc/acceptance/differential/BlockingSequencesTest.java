@@ -19,12 +19,16 @@ class BlockingSequencesTest {
     @Test
     void waitingClientsGetWhatRedisGivesThem() {
         try (Duel duel = new Duel(Oracle.REDIS.start(), Servers.underTest(), Differences.documented())) {
-            for (long seed = SEED; seed < SEED + SEQUENCES; seed++) {
-                Script.Session session = seed % 2 == 0 ? Script.Session.RESP2 : Script.Session.RESP3;
-                List<List<String>> commands = new BlockingSequences(seed).sequence(LENGTH);
-                if (!duel.runTogether(commands, session).isEmpty()) {
-                    report(duel, seed, session, commands);
-                }
+            compare(duel, SEQUENCES);
+        }
+    }
+
+    static void compare(Duel duel, int sequences) {
+        for (long seed = SEED; seed < SEED + sequences; seed++) {
+            Script.Session session = seed % 2 == 0 ? Script.Session.RESP2 : Script.Session.RESP3;
+            List<List<String>> commands = new BlockingSequences(seed).sequence(LENGTH);
+            if (!duel.runTogether(commands, session).isEmpty()) {
+                report(duel, seed, session, commands);
             }
         }
     }

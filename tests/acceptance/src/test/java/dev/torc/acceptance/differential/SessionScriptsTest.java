@@ -88,6 +88,7 @@ class SessionScriptsTest {
                     ScriptReader.read(FILES.get(i) + ".script").forEach(script -> run(script, duel, failures));
                 }
                 assertThat(failures).isEmpty();
+                BlockingSequencesTest.compare(duel, Effort.of(2, 20));
             }
         }
     }
@@ -104,8 +105,10 @@ class SessionScriptsTest {
                     : Stream.empty();
             List<Step> steps = Stream.concat(logins, script.steps().stream().flatMap(SessionScriptsTest::withLogin))
                     .toList();
-            duel.run(steps, script.sessions().getLast())
-                    .forEach(mismatch -> failures.add(script.source() + ": " + mismatch));
+            for (Script.Session session : Effort.of(List.of(script.sessions().getLast()), script.sessions())) {
+                duel.run(steps, session)
+                        .forEach(mismatch -> failures.add(script.source() + " in " + session + ": " + mismatch));
+            }
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.torc.acceptance.failover;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.UpProcess;
@@ -13,9 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Large
 @Timeout(600)
@@ -28,7 +27,8 @@ class UpPasswordsTest {
     @ValueSource(booleans = {true, false})
     void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled(boolean hasSessions) throws Exception {
         Path file = Files.writeString(home.resolve("for the proxy"), hasSessions ? "slow 200" : "for-the-tenant");
-        try (UpProcess up = new UpProcess(home, "--proxy=" + (hasSessions ? "config " : "tenant batch,password-file=") + file);
+        try (UpProcess up = new UpProcess(
+                        home, "--proxy=" + (hasSessions ? "config " : "tenant batch,password-file=") + file);
                 RespConnection admin = connect(up.port + 1)) {
             admin.expect("AUTH", adminPassword());
             admin.expect("ACL", "SETUSER", "default", "-flushall");
@@ -42,7 +42,8 @@ class UpPasswordsTest {
                 client.expect("SET", "a", "1");
                 assertThat(client.call("FLUSHALL").text()).contains("NOPERM");
                 // The new password is also the nodes' own, which a session accepts for administration.
-                assertThat(client.call("ACL", "LIST").toString()).contains(hasSessions ? "user default on" : "not served by the proxy");
+                assertThat(client.call("ACL", "LIST").toString())
+                        .contains(hasSessions ? "user default on" : "not served by the proxy");
             }
 
             admin.expect("ACL", "SETUSER", "shop", "on", ">secret", "~*", "+@all");

@@ -18,8 +18,10 @@ import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.tenant.Tenants;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.WatchedManagers;
 import dev.torc.server.RunningServer;
 import dev.torc.topology.Request;
@@ -47,9 +49,10 @@ public final class SessionCluster implements AutoCloseable {
     /** A busy machine must not cause a failover. */
     private static final int TIMEOUT_MS = 10_000;
 
-    record Machine(RunningServer node, Forwarder network, int port, int adminPort) {}
+    record Machine(RunningServer node, Forwarder network, int port, int adminPort, int sentinelPort) {}
 
     private final Path home;
+    private final int answerMs;
     private final String settings;
     private final CoordinationSettings managers;
     private final ManagerProcess manager;
@@ -58,6 +61,12 @@ public final class SessionCluster implements AutoCloseable {
     private final List<ProxyServer> proxies = new ArrayList<>();
 
     public SessionCluster(Path home, String... settings) throws IOException {
+        this(home, TIMEOUT_MS, TIMEOUT_MS, settings);
+    }
+
+    /** @param answerMs the proxies' node timeout */
+    SessionCluster(Path home, int nodeTimeoutMs, int answerMs, String... settings) throws IOException {
+        this.answerMs = answerMs;
         this.home = home;
         this.settings = String.join("\n", settings);
         String address = HOST + ":" + FreePort.find();
@@ -72,7 +81,7 @@ public final class SessionCluster implements AutoCloseable {
                 null,
                 null,
                 new Plan(1, 1, Plan.NobodyLeft.REVIEW, true),
-                Timing.of(TIMEOUT_MS)));
+                Timing.of(nodeTimeoutMs)));
         observer = new ClusterObserver(managers, null);
         startNode();
         startNode();
@@ -96,18 +105,34 @@ public final class SessionCluster implements AutoCloseable {
                 "cluster-multi-slot-commands yes",
                 "cluster-databases 16",
                 settings);
-        machines.add(new Machine(node, network, FreePort.find(), FreePort.find()));
+        machines.add(new Machine(node, network, FreePort.find(), FreePort.find(), FreePort.find()));
     }
 
     private void startProxy(Machine machine) throws IOException {
         LinkSettings links = new LinkSettings(
-                null, ADMIN_PASSWORD, false, TIMEOUT_MS, TIMEOUT_MS, ClusterSecret.of(MANAGER_PASSWORD, "torc"), false);
+                null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, ClusterSecret.of(MANAGER_PASSWORD, "torc"), false);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
         ClientSettings clients =
                 new ClientSettings(tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true);
         proxies.add(new ProxyServer(
                 "test",
-                new ProxySettings(HOST, machine.port, 0, 0, machine.adminPort, 1, 64 << 20, null, null, clients),
+                new ProxySettings(
+                        HOST,
+                        machine.port,
+                        0,
+                        0,
+                        machine.adminPort,
+                        1,
+                        64 << 20,
+                        null,
+                        null,
+                        clients,
+                        null,
+                        -1,
+                        new DiscoverySettings(
+                                machine.sentinelPort,
+                                DiscoverySettings.DEFAULT_NAME,
+                                NodeAddress.of(HOST, machine.network.port()))),
                 listener -> new WatchedManagers(managers, false, null, true, listener),
                 machine.node.server()));
     }
@@ -150,7 +175,13 @@ public final class SessionCluster implements AutoCloseable {
                 .isTrue();
     }
 
-    private ClusterReport awaitReplica() {
+    /** Ends a node as a crash does: nothing that it sends while stopping arrives. */
+    void kill(Machine machine) {
+        machine.network.close();
+        machine.node.stop();
+    }
+
+    ClusterReport awaitReplica() {
         return await().ignoreExceptions()
                 .until(
                         observer::look,
@@ -158,11 +189,13 @@ public final class SessionCluster implements AutoCloseable {
                                 .anyMatch(node -> report.state(node) == ClusterReport.NodeState.REPLICA));
     }
 
-    /** Returns when a second shard has its slots. */
-    void addShard() throws IOException {
-        startNode();
-        await().until(() -> !observer.look().spares().isEmpty());
-        observer.resize(new Size(2, 0, Size.ALL_NODES, 0, Size.State.WANTED));
+    /** Returns when a second shard has its slots. Both shards then have this many replicas. */
+    void addShard(int replicas) throws IOException {
+        for (int i = 0; i <= replicas; i++) {
+            startNode();
+        }
+        await().until(() -> observer.look().spares().size() > replicas);
+        observer.resize(new Size(2, replicas, Size.ALL_NODES, 0, Size.State.WANTED));
         await().until(
                         () -> observer.look().topology(),
                         topology -> topology.shards().size() == 2 && topology.isBalanced());

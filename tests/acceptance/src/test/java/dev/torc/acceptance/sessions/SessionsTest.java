@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each test has clients on the primary's machine and on another, or moves them between the two by a failover. */
 @Large
 class SessionsTest {
-    private static final String SETTINGS = "busy-reply-threshold 50\ncluster-whole-databases 4";
+    private static final String SETTINGS =
+            "busy-reply-threshold 50\ncluster-whole-databases 4\nenable-debug-command yes\nenable-config-rewrite no";
 
     private static SessionCluster cluster;
 
@@ -71,23 +72,23 @@ class SessionsTest {
     }
 
     /** Sends commands that are separated by semicolons, and returns their replies with blanks for line ends. */
-    private static String say(RespConnection connection, String commands) {
+    static String say(RespConnection connection, String commands) {
         post(connection, commands);
         return read(connection, commands.split(";", -1).length);
     }
 
-    private static void post(RespConnection connection, String commands) {
+    static void post(RespConnection connection, String commands) {
         connection.send(commands.replace(";", "\r\n") + "\r\n");
     }
 
-    private static String read(RespConnection connection, int replies) {
+    static String read(RespConnection connection, int replies) {
         return Stream.generate(() -> connection.read().wire().replace("\r\n", " "))
                 .limit(replies)
                 .collect(Collectors.joining())
                 .strip();
     }
 
-    private static void awaitBlocked(RespConnection observer, int clients) {
+    static void awaitBlocked(RespConnection observer, int clients) {
         await().until(() -> say(observer, "INFO clients").contains(" blocked_clients:" + clients + " "));
     }
 
@@ -213,7 +214,7 @@ class SessionsTest {
                     own.failOver();
                 }
                 assertThat(say(scanner, "PUBSUB NUMSUB load0 load1")).isEqualTo("*4 $5 load0 :1 $5 load1 :1");
-                own.addShard();
+                own.addShard(0);
             } finally {
                 isOver.set(true);
             }
@@ -269,7 +270,8 @@ class SessionsTest {
 
         assertThat(read(far, 9).replaceAll("UNCERTAIN.*?lost", "?"))
                 .isEqualTo("-? $1 v -? +OK +QUEUED -? +OK +QUEUED *1 $1 v");
-        assertThat(say(far, "INCR n")).isEqualTo(":1");
+        assertThat(far.read()).as("disconnected after an uncertain EXEC").isEqualTo(RespReply.END);
+        assertThat(say(near, "SELECT 3; INCR n")).isEqualTo("+OK :1");
         assertThat(read(reading, 1)).contains("1-1");
         assertThat(subscriber.read()).isEqualTo(RespReply.END);
         assertThat(say(queuing, "PING")).isEqualTo("+QUEUED");
@@ -337,5 +339,32 @@ class SessionsTest {
             assertThat(client.read()).isEqualTo(RespReply.END);
         }
         assertThat(say(observer, "INFO commandstats")).doesNotContainPattern("torc\\|host:calls=\\d\\d");
+    }
+
+    @Test
+    void aClientThatHasOnlyLoggedInIsListedUntilItLeaves() throws IOException {
+        RespConnection observer = connect(port(true));
+        RespConnection client = connect(port(false));
+        String address = " addr=" + client.localAddress();
+        await().until(() -> say(observer, "CLIENT LIST").contains(address));
+        client.close();
+        await().until(() -> !say(observer, "CLIENT LIST").contains(address));
+    }
+
+    @Test
+    void scriptsGiveTheApplicationsPasswordNoMorePower() throws IOException {
+        RespConnection admin = connect(port(true), SessionCluster.ADMIN_PASSWORD);
+        String script = "EVAL \"return redis.call('debug', 'sleep', 0)\" 0";
+        assertThat(say(admin, "DEBUG SET-DISABLE-DENY-SCRIPTS 1;" + script)).isEqualTo("+OK +OK");
+        assertThat(say(connect(port(false)), script)).contains("requires the admin password");
+    }
+
+    @Test
+    void configRewriteSucceedsOnlyIfEverySettingIsStored() throws IOException {
+        RespConnection admin = connect(port(false), SessionCluster.ADMIN_PASSWORD);
+        assertThat(say(admin, "CONFIG SET acllog-max-len 7; CONFIG REWRITE")).isEqualTo("+OK +OK");
+        say(connect(cluster.primary().node().port(), SessionCluster.ADMIN_PASSWORD), "CONFIG SET acllog-max-len 8");
+        assertThat(say(admin, "CONFIG REWRITE")).startsWith("-ERR").endsWith("acllog-max-len");
+        assertThat(say(admin, "CONFIG SET acllog-max-len 8; CONFIG REWRITE")).isEqualTo("+OK +OK");
     }
 }

@@ -29,6 +29,7 @@ public final class HostedClient {
     private long resumedAt;
 
     private int doubtfulCommands;
+    private boolean hasUncertainExec;
     private long waitedMs;
 
     private long epoch;
@@ -98,6 +99,18 @@ public final class HostedClient {
     /** Whether the current command may have run before. */
     public boolean isInDoubt() {
         return client.commands() - resumedAt < doubtfulCommands;
+    }
+
+    public void noteUncertainExec() {
+        hasUncertainExec = true;
+    }
+
+    /**
+     * Whether to disconnect the client, now that it knows all outcomes. After an error from EXEC, phpredis waits for
+     * the transaction's replies until the connection closes, as it does when Redis dies.
+     */
+    public boolean mustDisconnect() {
+        return hasUncertainExec && !isInDoubt();
     }
 
     /** Returns what is left of a blocking command's timeout, where 0 stands for none. */

@@ -123,6 +123,7 @@ public final class HostedSessions {
     /** Returns the refusal that a hosted client gets. It knows no redirects, and its EXEC may have run before. */
     public static Verdict.Refuse reword(Verdict.Refuse refusal, HostedClient client, CommandSpec spec) {
         if (client.isInDoubt() && spec.name().equals("exec")) {
+            client.noteUncertainExec();
             return UNCERTAIN;
         }
         return refusal.equals(ELSEWHERE) || refusal.error().startsWith("MOVED ")

@@ -1,0 +1,165 @@
+package dev.torc.acceptance.sessions;
+
+import static dev.torc.acceptance.sessions.SessionCluster.await;
+import static dev.torc.acceptance.sessions.SessionsTest.awaitBlocked;
+import static dev.torc.acceptance.sessions.SessionsTest.post;
+import static dev.torc.acceptance.sessions.SessionsTest.read;
+import static dev.torc.acceptance.sessions.SessionsTest.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.acceptance.sessions.SessionCluster.Machine;
+import dev.torc.commands.feature.scripting.RunningScripts;
+import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
+import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sessions whose primary is slow, dead or unreachable. */
+@Large
+@Timeout(300)
+class SessionFaultsTest {
+    private static final String SIX_SECONDS =
+            "EVAL \"local stop = os.clock() + 6 while os.clock() < stop do end return redis.call('set', KEYS[1], 1)\" 1 ";
+
+    private final List<RespConnection> connections = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void disconnect() {
+        connections.forEach(RespConnection::close);
+    }
+
+    private RespConnection connect(int port) throws IOException {
+        RespConnection connection = new RespConnection(SessionCluster.HOST, port, 60_000);
+        connections.add(connection);
+        connection.expect("AUTH", SessionCluster.ADMIN_PASSWORD);
+        return connection;
+    }
+
+    @Test
+    void aDroppedLinkAndAKilledPrimaryAreReplacedButASlowOneIsNot(@TempDir Path home) throws IOException {
+        try (SessionCluster cluster = new SessionCluster(home, 10_000, 1_000, "enable-debug-command yes")) {
+            Machine primary = cluster.primary();
+            Machine other = cluster.replica();
+            RespConnection client = connect(other.port());
+            RespConnection subscriber = connect(other.port());
+            say(subscriber, "SUBSCRIBE news");
+            String id = say(client, "CLIENT ID");
+            assertThat(say(client, "SELECT 3; SET k v; WAIT 1 0; DEBUG SLEEP 2"))
+                    .isEqualTo("+OK +OK :1 +OK");
+            assertThat(say(subscriber, "PING")).contains("pong");
+
+            primary.network().drop();
+            assertThat(say(client, "GET k; INCR n")).startsWith("$1 v -UNCERTAIN");
+            assertThat(subscriber.read()).isEqualTo(RespReply.END);
+            primary.network().cut(); // the replica would take a node timeout to notice
+            assertThat(say(client, "GET k")).isEqualTo("$1 v");
+            assertThat(say(client, "INCR n; WAIT 1 0")).isEqualTo(":1 :1");
+            cluster.awaitReplica();
+
+            RespConnection sentinel = connect(other.sentinelPort());
+            assertThat(say(sentinel, "SENTINEL REPLICAS mymaster"))
+                    .contains("slave")
+                    .doesNotContain("s_down");
+            post(client, "BLPOP list 0; GET k");
+            awaitBlocked(connect(other.port()), 1);
+            cluster.kill(primary);
+            assertThat(read(client, 2)).startsWith("-UNCERTAIN").endsWith("$1 v");
+            assertThat(say(client, "CLIENT ID; INCR n")).isEqualTo(id + " :2");
+            await().until(() -> say(sentinel, "SENTINEL REPLICAS mymaster").contains("s_down,slave"));
+            assertThat(say(sentinel, "SENTINEL SENTINELS mymaster")).contains("s_down,sentinel");
+        }
+    }
+
+    @Nightly
+    @Test
+    void clientsOfBothMachinesLeaveAPrimaryThatIsCutOff(@TempDir Path home) throws IOException {
+        try (SessionCluster cluster = new SessionCluster(home, 3_000, 5_000)) {
+            Machine primary = cluster.primary();
+            RespConnection near = connect(primary.port());
+            RespConnection far = connect(cluster.replica().port());
+            assertThat(say(far, "SET k v; WAIT 1 0")).isEqualTo("+OK :1");
+            post(near, "BLPOP list 0");
+            awaitBlocked(far, 1);
+
+            primary.network().pause();
+
+            assertThat(say(far, "GET k; INCR n")).startsWith("$1 v -UNCERTAIN");
+            assertThat(say(far, "INCR n; RPUSH list job")).isEqualTo(":1 :1");
+            assertThat(read(near, 1)).endsWith("job");
+            primary.network().resume();
+            cluster.awaitReplica();
+            assertThat(say(near, "GET n")).isEqualTo("$1 1");
+        }
+    }
+
+    /** With the default timeouts, and one event loop, which the script takes from the managers, replica and proxy. */
+    @Nightly
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "1, 1"})
+    void aScriptOfSixSecondsIsNoFailure(int shards, int acks, @TempDir Path home) throws IOException {
+        try (SessionCluster cluster =
+                new SessionCluster(home, 3_000, 5_000, "event-loops 1", "min-replicas-to-ack " + acks)) {
+            if (shards > 1) {
+                cluster.addShard(1);
+            }
+            Machine primary = cluster.primary();
+            String key = keyOf(primary);
+            long epoch = cluster.awaitReplica().topology().shards().getFirst().epoch();
+            for (int machine = 0; machine < 2; machine++) {
+                RespConnection author = connect(cluster.port(machine));
+                List<RespConnection> writers = List.of(connect(cluster.port(0)), connect(cluster.port(1)));
+                writers.forEach(writer -> writer.expect("SET", key, "0"));
+                post(author, "SET " + key + " 0;" + SIX_SECONDS + key);
+                await().until(RunningScripts.of(primary.node().server().state())::isRunning);
+                writers.forEach(writer -> post(writer, "SET " + key + " 2"));
+
+                writers.forEach(
+                        writer -> assertThat(read(writer, 1)).matches(shards == 1 ? "-BUSY.*" : "-BUSY.*|\\+OK"));
+                assertThat(read(author, 2)).isEqualTo("+OK +OK");
+                writers.forEach(writer -> writer.expect("SET", key, "3"));
+                assertThat(say(author, "WAIT 1 0")).isEqualTo(":1");
+            }
+            assertThat(cluster.awaitReplica().topology().shards().getFirst().epoch())
+                    .isEqualTo(epoch);
+        }
+    }
+
+    private String keyOf(Machine primary) throws IOException {
+        RespConnection node = connect(primary.node().port());
+        return IntStream.range(0, 100)
+                .mapToObj(i -> "k" + i)
+                .filter(key -> !node.call("GET", key).isError())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void withTwoShardsEveryMachineSaysBusyAndCanKillAScript(@TempDir Path home) throws IOException {
+        try (SessionCluster cluster = new SessionCluster(home, "event-loops 1", "busy-reply-threshold 50")) {
+            cluster.addShard(0);
+            Machine primary = cluster.primary();
+            String key = keyOf(primary);
+            for (int machine = 0; machine < 2; machine++) {
+                RespConnection author = connect(cluster.port(machine));
+                post(author, "EVAL \"while true do end\" 1 " + key);
+                await().until(RunningScripts.of(primary.node().server().state())::isBusy);
+                RespConnection other = connect(cluster.port(machine));
+                say(other, "HELLO 3"); // so that it does not wait on the script's connection
+                assertThat(say(other, "GET " + key)).startsWith("-BUSY");
+                assertThat(say(other, "SCRIPT KILL")).isEqualTo("+OK");
+                assertThat(read(author, 1)).contains("killed");
+            }
+        }
+    }
+}
