@@ -9,6 +9,7 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Persistence;
 import dev.torc.commands.call.environment.SlotLinks;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
@@ -162,7 +163,12 @@ public final class ClusterMember implements ServerCluster {
         coordination = service;
 
         ShardReplication control = new ShardReplication(
-                replication, clocks, encrypted, this::health, torc.persistence().storedJournal());
+                replication,
+                clocks,
+                encrypted,
+                this::health,
+                RunningScripts.of(server),
+                torc.persistence().storedJournal());
         shard = control;
         LocalNode started = new LocalNode(
                 announced,
@@ -213,8 +219,8 @@ public final class ClusterMember implements ServerCluster {
             excludeForeign();
         } else if (relation == Relation.LOST) {
             log.warn(
-                    "The managers have lost their state, or were restored from an older copy. This node keeps its data,"
-                            + " and waits until they have rebuilt their state from the nodes");
+                    "The managers do not know this node's topology, because the cluster was recovered, or their state was lost or"
+                            + " restored. This node waits until they have compared it with the other nodes'");
         } else if (!hasJoined) {
             hasJoined = true;
             follow(service, Paths.FORMATS, "The nodes' format levels", formats::read);
