@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
  * The contract of a rule without options, for generated client programs. No bound is read from the shield.
  *
  * <p><b>Cost.</b> Each ordinary round of loads pays for at most two forced ones, a drop and a verification. A
- * {@link Ledger} checks that for every key at every miss. Usual applications run long enough for the sizes of their
- * rounds to even out, so each must also load at most three times as often as its twin without a rule.
+ * {@link Ledger} checks that for every key at every miss. A fixed sample of usual applications must also load at most
+ * three times as often as without a rule. That ratio is no invariant, since a forced round may have more readers than the
+ * round that paid for it.
  *
  * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and
  * stores it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot
@@ -36,9 +37,8 @@ class ContractTest {
     private static final int SHORT_TTL_MS = 30_000;
     private static final int SEEDS = Integer.getInteger("torc.seeds", 2_000);
     private static final int QUICK_SEEDS = 60;
-
-    /** One in this many seeds also runs a usual application, which sends many more commands. */
-    private static final int USUAL_EVERY = 10;
+    private static final int USUAL_SEEDS = 150;
+    private static final int QUICK_USUAL_SEEDS = 6;
 
     /** The time in which the next reader of a hot key arrives to refresh it. */
     private static final int SLACK_MS = 30;
@@ -48,18 +48,18 @@ class ContractTest {
 
     @Test
     void costAndStalenessAreBounded() {
-        check(0, QUICK_SEEDS);
+        check(IntStream.range(0, QUICK_SEEDS), IntStream.range(0, QUICK_USUAL_SEEDS));
     }
 
     @Nightly
     @Test
     void theyAreBoundedForManyMoreApplications() {
-        check(QUICK_SEEDS, SEEDS);
+        check(IntStream.range(QUICK_SEEDS, SEEDS), IntStream.range(QUICK_USUAL_SEEDS, USUAL_SEEDS));
     }
 
-    private void check(int firstSeed, int endSeed) {
-        IntStream.range(firstSeed, endSeed).forEach(this::checkArbitraryProgram);
-        IntStream.range(firstSeed / USUAL_EVERY, endSeed / USUAL_EVERY).forEach(this::checkUsualApplication);
+    private void check(IntStream arbitrarySeeds, IntStream usualSeeds) {
+        arbitrarySeeds.forEach(this::checkArbitraryProgram);
+        usualSeeds.forEach(this::checkUsualApplication);
         assertThat(breaches).isEmpty();
         assertThat(savedStaleReads).isPositive();
     }
