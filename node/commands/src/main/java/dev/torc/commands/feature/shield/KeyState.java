@@ -218,7 +218,8 @@ final class KeyState {
             endMs = deadlineMs;
         } else if (canPay && doubtEndMs >= nowMs && ttlMs > SHORT_TTL_MS && allowsGuess) {
             state = State.UNVERIFIED;
-            endMs = doubtEndMs;
+            // Like any refresh, this verification may begin early.
+            endMs = doubtEndMs + Math.max(0, graceMs - (long) (rule.windowMs() * ShieldedReads.EARLY_SHARE_MAX));
         } else {
             state = State.FINAL;
         }

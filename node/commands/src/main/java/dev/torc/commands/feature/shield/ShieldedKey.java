@@ -79,6 +79,7 @@ final class ShieldedKey {
         db = itsDb;
         hash = itsHash;
         missedMs = 0;
+        beganWithProbe = false;
         loadMs = 0;
         overtakenMs = 0;
         misses = 0;
@@ -223,7 +224,8 @@ final class ShieldedKey {
 
     /** Returns how long other readers keep hitting during a verification. Any key may be hot by then. */
     long graceMs() {
-        boolean mayStampede = isHot() || !beganWithProbe && loadMs > 0 && loadMs <= rule.windowMs();
+        long likelyMs = missedMs == 0 ? rule.history.usualMs() : loadMs;
+        boolean mayStampede = isHot() || !beganWithProbe && likelyMs > 0 && likelyMs <= rule.windowMs();
         return mayStampede && rule.history.leadMs() > 0
                 ? rule.history.expectedMs(Math.min(loadMs, rule.windowMs()))
                 : 0;

@@ -26,7 +26,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class ShieldedReads {
     /** A refresh takes at most this share of a value's life, so that it costs less than half as many loads again. */
-    private static final double EARLY_SHARE_MAX = 0.3;
+    static final double EARLY_SHARE_MAX = 0.3;
 
     /** How often a proxy asks again during the time within which nearly all loads end. */
     private static final int ATTEMPTS_PER_LOAD = 16;
@@ -167,6 +167,9 @@ public final class ShieldedReads {
                     provisional.state.spend();
                 }
                 return misses;
+            }
+            if (provisional.state.isUnverified() && expireAtMs - call.nowMs() < provisional.graceMs()) {
+                return allowsEarlyMiss(call) && missesEarly(call, shield, key, type, rule, expireAtMs);
             }
         }
         long leadMs = (long) ((expireAtMs - call.nowMs()) * EARLY_SHARE_MAX);

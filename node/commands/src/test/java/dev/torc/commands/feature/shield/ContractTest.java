@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
  *
  * <p><b>Cost.</b> Each ordinary round of loads pays for at most two forced ones, a drop and a verification. A
  * {@link Ledger} checks that for every key at every miss. A fixed sample of usual applications must also load at most
- * three times as often as without a rule. That ratio is no invariant, since a forced round may have more readers than the
- * round that paid for it.
+ * three times as often as without a rule. That ratio is no invariant, since a forced round may have more readers than
+ * the round that paid for it.
  *
  * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and
  * stores it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot

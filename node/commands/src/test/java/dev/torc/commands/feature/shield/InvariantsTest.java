@@ -123,6 +123,20 @@ class InvariantsTest {
                 .isEqualTo("*2 nil v");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A get p:1; B get p:1; 1000; A set p:1 a; B set p:1 v",
+                "A get p:0; 1000; A set p:0 v; B del p:1; B set p:1 v"
+            })
+    void oneReaderVerifiesAnyValueWhileTheOthersHit(String store) {
+        server.run(store);
+        assertThat(Stream.generate(() -> server.run("10; A get p:1")).limit(201).anyMatch(MISS::equals))
+                .isTrue();
+        assertThat(Stream.generate(() -> server.run("10; B get p:1")).limit(100))
+                .containsOnly("v");
+    }
+
     /** Each of the two keys has a credit of four rounds. */
     @Test
     void keysThatOneLoadReplacesDoNotPayForEachOther() {
