@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * What Sentinel clients are told. Every address is a proxy's.
@@ -21,6 +22,10 @@ record Group(String name, Address master, List<Address> replicas, List<Address> 
             return isDown ? "s_down," + role + ",disconnected" : role;
         }
 
+        boolean isAt(Address other) {
+            return host.equals(other.host) && port == other.port;
+        }
+
         /** Returns a stable ID in the form of Redis's, on which all proxies agree. */
         String id() {
             return "0".repeat(8)
@@ -32,6 +37,28 @@ record Group(String name, Address master, List<Address> replicas, List<Address> 
         @Override
         public String toString() {
             return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        }
+    }
+
+    /** Reports Sentinel's events by channel and text. node-redis notices a failover only by {@code +slave}. */
+    void changesSince(Group before, BiConsumer<String, String> events) {
+        boolean hasSwitched = !master.isAt(before.master);
+        if (hasSwitched) {
+            events.accept(
+                    "+switch-master",
+                    "%s %s %s %s %s".formatted(name, before.master.host, before.master.port, master.host, master.port));
+        }
+        for (Address replica : replicas) {
+            String text = "slave %s %s %s @ %s %s %s"
+                    .formatted(replica, replica.host, replica.port, name, master.host, master.port);
+            Address known =
+                    before.replicas.stream().filter(replica::isAt).findAny().orElse(null);
+            if (hasSwitched || known == null) {
+                events.accept("+slave", text);
+            }
+            if (replica.isDown != (known != null && known.isDown)) {
+                events.accept(replica.isDown ? "+sdown" : "-sdown", text);
+            }
         }
     }
 

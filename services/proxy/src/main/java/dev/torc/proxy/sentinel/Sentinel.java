@@ -43,7 +43,8 @@ public final class Sentinel {
     private final Map<EventLoop, Buffers> buffers = new ConcurrentHashMap<>();
     private final Set<SentinelClient> clients = ConcurrentHashMap.newKeySet();
     private final AtomicLong ids = new AtomicLong();
-    private volatile @Nullable Shard announced;
+    private @Nullable Shard announced;
+    private volatile @Nullable Group machines;
 
     /**
      * @param port the Sentinel port in use
@@ -87,22 +88,24 @@ public final class Sentinel {
         clients.remove(client);
     }
 
-    /** Takes a new topology, and publishes {@code +switch-master} if the first shard has another primary. */
+    /** Takes a new topology, of which clients are told the first shard. */
     public synchronized void moveTo(Placement placement) {
-        if (!(settings.ownNode() instanceof NodeAddress own)
-                || placement.shards().isEmpty()) {
-            return;
+        if (!placement.shards().isEmpty()) {
+            announced = Objects.requireNonNullElse(
+                    placement.channelShard(), placement.shards().getFirst());
+            refresh();
         }
-        Shard shard = Objects.requireNonNullElse(
-                placement.channelShard(), placement.shards().getFirst());
-        Address master = shifted(shard.primary(), clientPort - own.port());
-        Shard last = announced;
-        announced = shard;
-        if (last != null && !last.primary().equals(shard.primary())) {
-            Address before = shifted(last.primary(), clientPort - own.port());
-            String text = "%s %s %s %s %s"
-                    .formatted(settings.name(), before.host(), before.port(), master.host(), master.port());
-            clients.forEach(client -> client.publish("+switch-master", text));
+    }
+
+    /** Looks at the nodes' health again, and publishes what has changed. */
+    public synchronized void refresh() {
+        if (settings.ownNode() instanceof NodeAddress own && announced instanceof Shard shard) {
+            Group before = machines;
+            Group now = describe(shard, own);
+            machines = now;
+            if (before != null) {
+                now.changesSince(before, (channel, text) -> clients.forEach(client -> client.publish(channel, text)));
+            }
         }
     }
 
@@ -128,8 +131,8 @@ public final class Sentinel {
         if (!isReady.getAsBoolean()) {
             return null;
         }
-        if (settings.ownNode() instanceof NodeAddress own) {
-            return announced instanceof Shard shard ? describe(shard, own) : null;
+        if (settings.ownNode() != null) {
+            return machines;
         }
         String host = asking.localAddress().replaceAll("^\\[|]?:\\d+$", "");
         return new Group(settings.name(), new Address(host, clientPort, false), List.of(), List.of());

@@ -44,7 +44,8 @@ final class SentinelCommands {
             case "subscribe", "psubscribe" ->
                 hasRoomFor(arguments)
                         ? change(name, arguments, true)
-                        : Answer.error("ERR too many subscriptions; only +switch-master is published");
+                        : Answer.error(
+                                "ERR too many subscriptions; only +switch-master, +slave, +sdown and -sdown are published");
             case "unsubscribe", "punsubscribe" -> change(name, arguments, false);
             case "ping" -> ping(arguments, out);
             case "hello" -> hello(arguments);

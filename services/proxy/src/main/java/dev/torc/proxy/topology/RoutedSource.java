@@ -73,6 +73,13 @@ public final class RoutedSource implements TopologySource {
     }
 
     @Override
+    public void onHealth(Runnable action) {
+        if (cluster != null) {
+            cluster.onHealth(action);
+        }
+    }
+
+    @Override
     public void close() {
         if (cluster != null) {
             cluster.close();

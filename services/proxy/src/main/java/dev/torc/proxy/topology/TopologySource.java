@@ -23,6 +23,9 @@ public interface TopologySource extends AutoCloseable {
         return false;
     }
 
+    /** Sets an action for each change of {@link #isDown}. */
+    default void onHealth(Runnable action) {}
+
     @Override
     void close();
 }

@@ -45,6 +45,7 @@ public final class WatchedManagers implements TopologySource {
     private final Consumer<Placement> listener;
     private final CountDownLatch found = new CountDownLatch(1);
     private volatile Placement placement = ClusterPlacement.of(List.of());
+    private volatile Runnable onHealth = () -> {};
     private volatile Topology known = Topology.EMPTY;
     private volatile FailedNodes failed = FailedNodes.NONE;
     private volatile long nodeTimeoutMs = SharedSettings.DEFAULT_TIMEOUT_MILLIS;
@@ -101,9 +102,15 @@ public final class WatchedManagers implements TopologySource {
                         && (tls ? node.tlsPort() : node.port()) == address.port());
     }
 
+    @Override
+    public void onHealth(Runnable action) {
+        onHealth = action;
+    }
+
     private void takeFailed(Outcome outcome, @Nullable Versioned value) {
         if (outcome == Outcome.DONE) {
             failed = value == null ? FailedNodes.NONE : FailedNodes.decode(value.value());
+            onHealth.run();
         }
     }
 

@@ -131,6 +131,14 @@ class DiscoveryTest {
             assertThat(client.read().items())
                     .extracting(RespReply::text)
                     .containsExactly("pmessage", "*", "+switch-master", text);
+            assertThat(client.read().items())
+                    .extracting(RespReply::text)
+                    .containsExactly(
+                            "pmessage",
+                            "*",
+                            "+slave",
+                            "slave %1$s:%2$s %1$s %2$s @ mymaster %1$s %3$s"
+                                    .formatted(HOST, machines.port(2), machines.port(1)));
             assertThat(List.of(health(0), health(1))).containsExactly(503, 200);
         }
     }
