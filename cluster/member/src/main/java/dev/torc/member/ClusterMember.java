@@ -9,7 +9,6 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Persistence;
 import dev.torc.commands.call.environment.SlotLinks;
 import dev.torc.commands.feature.formats.OlderServers;
-import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
@@ -76,6 +75,7 @@ public final class ClusterMember implements ServerCluster {
     private final KnownFormats formats;
     private final MovingSlots slots;
     private final NodePlace place;
+    private final ScriptMirror scripts;
     private final ClusterDefinitions definitions;
     private volatile @Nullable ZooKeeperCoordination coordination;
 
@@ -111,6 +111,7 @@ public final class ClusterMember implements ServerCluster {
         this.formats = new KnownFormats(OlderServers.of(server));
         this.place = new NodePlace(this.replication);
         this.definitions = new ClusterDefinitions(server, place, ClusterDefinitions.Patience.DEFAULT);
+        this.scripts = new ScriptMirror(server, new SocketConnector(torc));
         this.slots = new MovingSlots(
                 torc,
                 this.replication,
@@ -167,7 +168,7 @@ public final class ClusterMember implements ServerCluster {
                 clocks,
                 encrypted,
                 this::health,
-                RunningScripts.of(server),
+                server,
                 torc.persistence().storedJournal());
         shard = control;
         LocalNode started = new LocalNode(
@@ -346,6 +347,11 @@ public final class ClusterMember implements ServerCluster {
         store(topology, id);
         formats.adopt(topology);
         place.adopt(topology);
+        if (server.settings().cluster.multiSlotCommands.isOn()) { // the cluster poses as one server
+            scripts.adopt(topology.nodes().stream()
+                    .filter(other -> !other.id().equals(id))
+                    .toList());
+        }
         slotsMove = !topology.isBalanced();
         if (!place.isLoaded()) {
             place.show(topology); // commands with keys still wait
@@ -498,6 +504,7 @@ public final class ClusterMember implements ServerCluster {
             service.close();
         }
         decisions.abort();
+        scripts.close();
         StoredTopology topology = stored;
         if (topology != null) {
             topology.close();

@@ -1,5 +1,7 @@
 package dev.torc.member;
 
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.journal.JournalEnd;
 import dev.torc.replication.ClusterRole;
@@ -34,6 +36,7 @@ final class ShardReplication implements ShardControl {
 
     private final Supplier<Health> health;
     private final RunningScripts scripts;
+    private final HostedSessions sessions;
     private final @Nullable JournalEnd stored;
 
     /**
@@ -45,11 +48,12 @@ final class ShardReplication implements ShardControl {
             ServerClocks clocks,
             boolean encrypted,
             Supplier<Health> health,
-            RunningScripts scripts,
+            ServerState server,
             @Nullable JournalEnd stored) {
         this.replication = replication;
         this.health = health;
-        this.scripts = scripts;
+        this.scripts = RunningScripts.of(server);
+        this.sessions = HostedSessions.of(server);
         this.stored = stored;
         this.clocks = clocks;
         this.encrypted = encrypted;
@@ -173,6 +177,9 @@ final class ShardReplication implements ShardControl {
 
     @Override
     public void holdWrites(boolean hold) {
+        if (hold) {
+            sessions.noteHandover();
+        }
         if (hold != holdsWrites) {
             holdsWrites = hold;
             replication.holdWrites(hold || isExpected);

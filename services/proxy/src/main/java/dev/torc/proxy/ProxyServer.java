@@ -1,5 +1,6 @@
 package dev.torc.proxy;
 
+import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.memory.PageHeap;
 import dev.torc.proxy.client.ClientLoop;
 import dev.torc.proxy.client.ProxyMetrics;
@@ -10,6 +11,7 @@ import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.proxy.sentinel.Sentinel;
 import dev.torc.proxy.topology.AskedUsers;
 import dev.torc.proxy.topology.IsolationWatch;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
@@ -102,6 +104,7 @@ public final class ProxyServer implements AutoCloseable {
         state = new ProxyState(settings.clients(), this::suspectTopology);
         state.budgets().memory(settings.memoryBytes());
         topology = source.apply(this::moveTo);
+        topology.onHealth(this::healthChanged);
         moveTo(topology.first());
         users = new AskedUsers(login(settings), state::placement, state.users()::haveClients, state::users);
         state.users().source(users::ask);
@@ -119,6 +122,9 @@ public final class ProxyServer implements AutoCloseable {
         encrypted = listen(settings.tlsPort(), true);
         memcached = listen(settings.memcachedPort(), false);
         sentinel = openSentinel();
+        if (node != null && settings.discovery().ownNode() instanceof NodeAddress own) {
+            HostedSessions.of(node.state()).portDistance((tlsPort() != 0 ? tlsPort() : port()) - own.port());
+        }
         Listener first = plain == null ? encrypted : plain;
         if (first != null) {
             state.process(new KeylessProcess(version, new Serving(transport, THREADS, pages, budget), first));
@@ -261,11 +267,22 @@ public final class ProxyServer implements AutoCloseable {
         return clients == null ? null : clients.open(connection, speaksMemcached);
     }
 
+    private void healthChanged() {
+        if (sentinel instanceof Sentinel discovery) {
+            discovery.refresh();
+        }
+    }
+
     private void suspectTopology() {
         topology.suspect();
     }
 
     private void moveTo(Placement placement) {
+        DiscoverySettings own = settings.discovery();
+        boolean isReplaced = own.isBesidePrimary(state.placement()) && !own.isBesidePrimary(placement);
+        if (node != null && isReplaced && !placement.shards().isEmpty()) {
+            endScriptsOf(node);
+        }
         state.placement(placement);
         loops.forEach((loop, clients) -> loop.execute(() -> clients.moveTo(placement)));
         if (sentinel instanceof Sentinel discovery) {
@@ -273,9 +290,22 @@ public final class ProxyServer implements AutoCloseable {
         }
     }
 
+    /** Frees the event loops of a replaced primary, so that this machine's clients reach the new one. */
+    private static void endScriptsOf(TorcServer replaced) {
+        if (!replaced.hosting().scripts().killSlow()) {
+            LOG.error(
+                    "This primary was replaced during a script that has written and cannot be stopped. The node exits without the script's writes. Fix the script, or raise the cluster's node timeout");
+            replaced.state().process().halt();
+        }
+    }
+
     /** Whether clients can be served. Load balancers ask for it at {@code /health}. */
     private boolean isReady() {
-        return !draining && !state.isIsolated() && !state.placement().shards().isEmpty() && !isStuckBesideReplica();
+        return !draining
+                && (node == null || node.isOpen())
+                && !state.isIsolated()
+                && !state.placement().shards().isEmpty()
+                && !isStuckBesideReplica();
     }
 
     /** Whether a script holds up this proxy's event loops, although other machines serve all clients. */
@@ -321,6 +351,7 @@ public final class ProxyServer implements AutoCloseable {
             old.close();
             state.forgetNodes();
             topology = source.apply(this::moveTo);
+            topology.onHealth(this::healthChanged);
             moveTo(topology.first());
         }
     }

@@ -3,7 +3,7 @@ package dev.torc.server.hosting;
 /** The node's end of a hosted session, as the proxy uses it. Only for the event loop of the client's connection. */
 public interface SessionHost {
     /** The longest time that a recalled session waits for subscribers to move. */
-    long BARRIER_NS = 2_000_000_000;
+    long BARRIER_NS = 8_000_000_000L;
 
     /** Whether {@link #offer} would take bytes. */
     boolean acceptsRequests();

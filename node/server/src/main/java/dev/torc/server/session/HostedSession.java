@@ -30,6 +30,9 @@ import dev.torc.transport.SocketInfo;
 final class HostedSession implements SessionHost, Connection {
     private static final long DEPARTURE_CHECK_NS = 5_000_000;
 
+    /** How long others wait for subscribers that do not begin to move, for example because they do not read. */
+    private static final long STRAGGLERS_NS = 2_000_000_000;
+
     private final LoopContext context;
     private final Connection carrier;
     private final SessionPort port;
@@ -49,6 +52,7 @@ final class HostedSession implements SessionHost, Connection {
     private boolean isKilled;
     private boolean isRecalled;
     private boolean mayDepart;
+    private boolean isMovingSubscriber;
 
     /** Whether the port has had its last call. */
     private boolean isOver;
@@ -68,6 +72,9 @@ final class HostedSession implements SessionHost, Connection {
         this.hosted = new HostedClient(client, opening.patienceMs(), context.server::nanoTime);
         all.use();
         client.hosted(hosted);
+        if (reportedOptions.id() != 0) {
+            hosted.beginReplay();
+        }
         client.active(context.nowMs());
         reportedOptions.applyTo(client);
         logIn(opening.login());
@@ -228,21 +235,25 @@ final class HostedSession implements SessionHost, Connection {
             isRecalled = true;
             owesProgress = true; // shows the proxy that this node is alive
             wake();
-            awaitDeparture(context.server.nanoTime() + BARRIER_NS);
+            awaitDeparture(context.server.nanoTime());
         }
     }
 
     /** Waits until this node has stopped all hosted sessions, and then until the subscribers are at the next one. */
-    private void awaitDeparture(long deadlineNs) {
-        boolean isTime = context.server.nanoTime() - deadlineNs >= 0
+    private void awaitDeparture(long recalledNs) {
+        long waitedNs = context.server.nanoTime() - recalledNs;
+        boolean isTime = waitedNs >= (all.movingSubscribers().get() > 0 ? BARRIER_NS : STRAGGLERS_NS)
                 || !all.areAtHome() && (client.subscribed() || all.subscribers().get() == 0);
+        if (isTime && !isOver && !client.subscribed() && all.subscribers().get() > 0) {
+            all.noteOvertaking();
+        }
         loop().schedule(
                         () -> {
                             if (isTime) { // by now, the last messages of other loops have arrived
                                 mayDepart = true;
                                 wake();
                             } else if (!isOver) {
-                                awaitDeparture(deadlineNs);
+                                awaitDeparture(recalledNs);
                             }
                         },
                         DEPARTURE_CHECK_NS);
@@ -252,10 +263,14 @@ final class HostedSession implements SessionHost, Connection {
         boolean isAnswerDue = client.blocked() instanceof PendingCommand blocked
                 ? !blocked.takeOut()
                 : client.admitted() && !client.isInBlockingWait();
-        if (client.snapshotOnly()) {
+        if (client.snapshotOnly() || client.subscribed() && all.areSubscribersBehind()) {
             end();
         } else if (!isAnswerDue) {
             isOver = true;
+            isMovingSubscriber = client.subscribed();
+            if (isMovingSubscriber) {
+                all.movingSubscribers().incrementAndGet();
+            }
             port.departed(Replay.of(client));
         }
     }
@@ -273,6 +288,9 @@ final class HostedSession implements SessionHost, Connection {
         } else if (!isClosed) {
             isClosed = true;
             countModes(0);
+            if (isMovingSubscriber) {
+                all.movingSubscribers().decrementAndGet();
+            }
             session.closed();
         }
     }

@@ -86,6 +86,7 @@ final class MovingSession implements SessionUser {
 
     private boolean isNew = true;
     private long detachedNs;
+    private long recalledNs;
     private long blockedNs;
     private boolean isDue = true;
     private boolean hasTimer;
@@ -224,7 +225,7 @@ final class MovingSession implements SessionUser {
             giveUp("its session cannot be restored: " + error);
             return;
         }
-        if (is(Modes.SUBSCRIBED) && loop.nowNs() - detachedNs > SessionHost.BARRIER_NS) {
+        if (is(Modes.SUBSCRIBED) && loop.nowNs() - recalledNs > SessionHost.BARRIER_NS) {
             giveUp("its subscriptions took so long to move that it may have missed messages");
             return;
         }
@@ -327,6 +328,7 @@ final class MovingSession implements SessionUser {
                 ? answerNs() / 2
                 : pending.isAnySent() ? answerNs() / 2 - (loop.nowNs() - pending.firstArrivalNs()) : 0;
         at.deadlineNs = loop.nowNs() + Math.max(GRACE_NS, waitNs);
+        recalledNs = state == State.ATTACHED ? loop.nowNs() : recalledNs;
         at.isRecalled = true;
         at.host.recall();
     }
@@ -361,6 +363,7 @@ final class MovingSession implements SessionUser {
     private void detach(Stay at, boolean mayHaveRun) {
         if (state == State.ATTACHED) {
             detachedNs = loop.nowNs();
+            recalledNs = at.isRecalled ? recalledNs : detachedNs;
         }
         if (at.replay != null) {
             at.replay.unsent.release();
@@ -387,11 +390,14 @@ final class MovingSession implements SessionUser {
         state = State.CLOSED; // the client closes the predecessor after the replay
     }
 
-    /** Answers all requests with errors, and disconnects the client, whose later requests may depend on them. */
+    /**
+     * Answers all requests with errors, and disconnects the client, whose later requests may depend on them. A blocked
+     * client gets no error, because job workers would exit.
+     */
     private void giveUp(String why) {
         loop.stats().uncertain += pending.doubtful();
         loop.stats().notExecuted += pending.count() - pending.doubtful();
-        for (; !pending.isEmpty() && !is(Modes.MUTED); pending.removeFirst()) {
+        for (; !pending.isEmpty() && !is(Modes.MUTED | Modes.BLOCKED); pending.removeFirst()) {
             client.refuse((pending.doubtful() > 0
                             ? "UNCERTAIN the command may or may not have been executed: "
                             : "ERR not executed: ")

@@ -432,7 +432,8 @@ final class RequestQueue {
             finish(request, "ERR not executed: " + why);
             goOn();
         } else {
-            if (request.isExec && loop.settings().hostsSessions()) {
+            if ((request.isExec || request.blocking != null) && loop.settings().hostsSessions()) {
+                request.muted |= request.blocking != null;
                 client.closeAfterReplies(); // as with one shard; see HostedClient.mustDisconnect
             }
             loop.stats().uncertain++;

@@ -101,7 +101,7 @@ final class SessionClient extends Client implements SessionCarrier {
         return session != null && session.is(Modes.IN_MULTI);
     }
 
-    /** At the node, an application's pause would also stop the managers' requests, and cause a failover. */
+    /** An application may pause only the clients of its own proxy. */
     private boolean isForProxy(CommandWords words, String name) {
         return switch (name) {
             case "client|pause", "client|unpause" -> state().login().isApplication();

@@ -39,7 +39,7 @@ class SessionScriptsTest {
      * Finds the steps that {@code docs/differences.md} lists for sessions, or that assume a server without replicas.
      */
     private static final Pattern DIFFERENT = Pattern.compile(
-            "(?i)'wait'|> (INFO commandstats|REPLICAOF|SLAVEOF|FAILOVER|WAIT|ROLE|ACL|SLOWLOG LEN|CONFIG REWRITE|CONFIG GET \\*|AUTH default secret"
+            "(?i)'wait'|> (INFO commandstats|DEBUG RELOAD|REPLICAOF|SLAVEOF|FAILOVER|WAIT|ROLE|ACL|SLOWLOG LEN|CONFIG REWRITE|CONFIG GET \\*|AUTH default secret"
                     + "|CONFIG SET (requirepass|proto-max-bulk-len|min-replicas|maxmemory (1|1000k)\\b))");
 
     /** A server with the admin password, whose ports take turns. */

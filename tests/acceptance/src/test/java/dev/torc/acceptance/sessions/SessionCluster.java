@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.commands.feature.scripting.ScriptFigures;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.Managers;
@@ -173,6 +174,12 @@ public final class SessionCluster implements AutoCloseable {
         await().until(() -> leads(next) && !leads(former));
         assertThat(observer.awaitRequest(shard.id(), Patience.FOR_PROCESSES.toNanos()))
                 .isTrue();
+    }
+
+    void awaitScripts(int count) {
+        await().until(() -> machines.stream()
+                .allMatch(machine ->
+                        ScriptFigures.of(machine.node.server().state()).cachedScripts() == count));
     }
 
     /** Ends a node as a crash does: nothing that it sends while stopping arrives. */

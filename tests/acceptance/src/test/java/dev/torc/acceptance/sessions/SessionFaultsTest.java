@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -71,12 +72,18 @@ class SessionFaultsTest {
             assertThat(say(sentinel, "SENTINEL REPLICAS mymaster"))
                     .contains("slave")
                     .doesNotContain("s_down");
-            post(client, "BLPOP list 0; GET k");
+            RespConnection events = connect(other.sentinelPort());
+            say(events, "SUBSCRIBE +sdown");
+            post(client, "XREAD BLOCK 0 STREAMS stream $; INCR n; GET k");
             awaitBlocked(connect(other.port()), 1);
             cluster.kill(primary);
+            say(connect(other.port()), "SELECT 3; GET k");
+            say(connect(other.port()), "SELECT 3; XADD stream 1-1 f v");
+            assertThat(read(client, 1)).contains("1-1");
             assertThat(read(client, 2)).startsWith("-UNCERTAIN").endsWith("$1 v");
             assertThat(say(client, "CLIENT ID; INCR n")).isEqualTo(id + " :2");
-            await().until(() -> say(sentinel, "SENTINEL REPLICAS mymaster").contains("s_down,slave"));
+            assertThat(read(events, 1)).contains("+sdown", "@ mymaster");
+            assertThat(say(sentinel, "SENTINEL REPLICAS mymaster")).contains("s_down,slave");
             assertThat(say(sentinel, "SENTINEL SENTINELS mymaster")).contains("s_down,sentinel");
         }
     }
@@ -89,6 +96,8 @@ class SessionFaultsTest {
             RespConnection near = connect(primary.port());
             RespConnection far = connect(cluster.replica().port());
             assertThat(say(far, "SET k v; WAIT 1 0")).isEqualTo("+OK :1");
+            RespConnection subscriber = connect(primary.port());
+            say(subscriber, "SUBSCRIBE news");
             post(near, "BLPOP list 0");
             awaitBlocked(far, 1);
 
@@ -97,6 +106,7 @@ class SessionFaultsTest {
             assertThat(say(far, "GET k; INCR n")).startsWith("$1 v -UNCERTAIN");
             assertThat(say(far, "INCR n; RPUSH list job")).isEqualTo(":1 :1");
             assertThat(read(near, 1)).endsWith("job");
+            assertThat(subscriber.read()).as("it may have missed messages").isEqualTo(RespReply.END);
             primary.network().resume();
             cluster.awaitReplica();
             assertThat(say(near, "GET n")).isEqualTo("$1 1");
@@ -160,6 +170,41 @@ class SessionFaultsTest {
                 assertThat(say(other, "SCRIPT KILL")).isEqualTo("+OK");
                 assertThat(read(author, 1)).contains("killed");
             }
+        }
+    }
+
+    @Nightly
+    @Test
+    void subscribersThatMoveSlowlyMissNothing(@TempDir Path home) throws IOException {
+        try (SessionCluster cluster = new SessionCluster(home)) {
+            RespConnection subscriber = connect(cluster.primary().port());
+            RespConnection publisher = connect(cluster.replica().port());
+            say(subscriber, "SUBSCRIBE news");
+            say(publisher, "PING");
+            cluster.replica().network().changeRequests(text -> {
+                if (text.contains("SUBSCRIBE")) {
+                    LockSupport.parkNanos(3_000_000_000L);
+                }
+                return text;
+            });
+
+            cluster.failOver();
+
+            assertThat(say(publisher, "PUBLISH news hello")).isEqualTo(":1");
+            assertThat(read(subscriber, 1)).endsWith("hello");
+        }
+    }
+
+    @Nightly
+    @Test
+    void anEndlessScriptEndsWithAFailover(@TempDir Path home) throws IOException {
+        try (SessionCluster cluster = new SessionCluster(home, 2_000, 5_000, "event-loops 1")) {
+            Machine stuck = cluster.primary();
+            RespConnection client = connect(stuck.port());
+            assertThat(say(client, "SET k v; WAIT 1 0")).isEqualTo("+OK :1");
+            post(connect(stuck.port()), "SET unreplicated v; EVAL \"while true do end\" 0");
+            await().ignoreExceptions().until(() -> !cluster.primary().equals(stuck));
+            await().until(() -> say(client, "GET k").equals("$1 v"));
         }
     }
 }

@@ -167,6 +167,25 @@ class SessionsTest {
         say(listening, "SUBSCRIBE __redis__:invalidate");
         RespConnection tracking = connect(port(!isLocal));
         say(tracking, "CLIENT TRACKING ON REDIRECT " + target + "; GET cached");
+        RespConnection pushed = connect(port);
+        say(pushed, "HELLO 3");
+        RespConnection redirecting = connect(port(!isLocal));
+        say(redirecting, "HELLO 3");
+        redirecting.expect(
+                "CLIENT",
+                "TRACKING",
+                "ON",
+                "REDIRECT",
+                pushed.expect("CLIENT", "ID").text());
+        RespConnection leaving = connect(port);
+        RespConnection orphan = connect(port);
+        orphan.expect(
+                "CLIENT",
+                "TRACKING",
+                "ON",
+                "REDIRECT",
+                leaving.expect("CLIENT", "ID").text());
+        say(leaving, "QUIT");
         awaitBlocked(plain, 2);
 
         cluster.failOver();
@@ -182,6 +201,9 @@ class SessionsTest {
         assertThat(read(popping, 2)).isEqualTo("*2 $4 list $3 job $4 next");
         assertThat(read(reading, 1)).contains("1-1");
         assertThat(read(listening, 1)).as("drop all keys").endsWith("-1");
+        assertThat(say(redirecting, "PING")).isEqualTo("+PONG");
+        assertThat(read(pushed, 1)).isEqualTo(">2 $10 invalidate _");
+        assertThat(say(orphan, "CLIENT TRACKINGINFO")).contains("broken_redirect");
         say(tracking, "GET cached; SET cached v");
         await().until(() -> read(listening, 1).endsWith("cached"));
     }
@@ -194,6 +216,9 @@ class SessionsTest {
             List<Future<?>> loads = new ArrayList<>();
             RespConnection scanner = connect(own.port(0));
             say(scanner, "SELECT 5");
+            String digest = scanner.expect("SCRIPT", "LOAD", "return 7").text();
+            scanner.expect("EVAL", "return 8", "0");
+            own.awaitScripts(2);
             say(
                     scanner,
                     IntStream.range(0, 300).mapToObj(i -> "SET k" + i + " v").collect(Collectors.joining(";")));
@@ -225,6 +250,10 @@ class SessionsTest {
                 cursor = scan(scanner, cursor, keys);
             }
             assertThat(keys).hasSize(300);
+            own.awaitScripts(2);
+            IntStream.range(0, 20)
+                    .forEach(i -> assertThat(say(scanner, "EVALSHA " + digest + " 1 k" + i))
+                            .isEqualTo(":7"));
             assertThat(say(scanner, "RENAME a b")).startsWith("-CROSSSLOT");
             assertThat(say(watching, "EXEC; RENAME a b; GET b")).isEqualTo("*-1 +OK $1 1");
             writeThenRead(scanner);
@@ -258,8 +287,10 @@ class SessionsTest {
         say(subscriber, "SUBSCRIBE news");
         RespConnection reading = connect(port(false));
         post(reading, "XREAD BLOCK 0 STREAMS stream $");
-        post(far, "BLPOP list 0; GET k; INCR n; MULTI; INCR n; EXEC; MULTI; GET k; EXEC");
-        awaitBlocked(near, 2);
+        RespConnection worker = connect(port(false));
+        post(worker, "BLPOP list 0");
+        post(far, "XREAD BLOCK 0 STREAMS other $; GET k; INCR n; MULTI; INCR n; EXEC; MULTI; GET k; EXEC");
+        awaitBlocked(near, 3);
         say(connect(port(false)), "PING");
 
         Forwarder network = cluster.primary().network();
@@ -268,11 +299,18 @@ class SessionsTest {
         network.cut();
         network.resume();
 
-        assertThat(read(far, 9).replaceAll("UNCERTAIN.*?lost", "?"))
-                .isEqualTo("-? $1 v -? +OK +QUEUED -? +OK +QUEUED *1 $1 v");
-        assertThat(far.read()).as("disconnected after an uncertain EXEC").isEqualTo(RespReply.END);
-        assertThat(say(near, "SELECT 3; INCR n")).isEqualTo("+OK :1");
+        assertThat(worker.read()).isEqualTo(RespReply.END);
         assertThat(read(reading, 1)).contains("1-1");
+        // The old session must be gone before the command that holds up the pipeline ends.
+        await().until(() -> say(near, "CLIENT LIST")
+                .lines()
+                .anyMatch(line -> line.contains(far.localAddress()) && line.matches(".* tot-cmds=[01]\\b.*")));
+        say(near, "SELECT 3; XADD other 2-2 f v");
+        assertThat(read(far, 1)).contains("2-2");
+        assertThat(read(far, 8).replaceAll("UNCERTAIN.*?lost", "?"))
+                .isEqualTo("$1 v -? +OK +QUEUED -? +OK +QUEUED *1 $1 v");
+        assertThat(far.read()).as("disconnected after an uncertain EXEC").isEqualTo(RespReply.END);
+        assertThat(say(near, "GET n")).isEqualTo("$-1");
         assertThat(subscriber.read()).isEqualTo(RespReply.END);
         assertThat(say(queuing, "PING")).isEqualTo("+QUEUED");
         assertThat(say(queuing, "EXEC; EXISTS n")).startsWith("-EXECABORT").endsWith(":0");
@@ -366,5 +404,38 @@ class SessionsTest {
         say(connect(cluster.primary().node().port(), SessionCluster.ADMIN_PASSWORD), "CONFIG SET acllog-max-len 8");
         assertThat(say(admin, "CONFIG REWRITE")).startsWith("-ERR").endsWith("acllog-max-len");
         assertThat(say(admin, "CONFIG SET acllog-max-len 8; CONFIG REWRITE")).isEqualTo("+OK +OK");
+    }
+
+    @Test
+    void aPauseSparesTheClustersOwnConnections() throws IOException {
+        RespConnection reader = connect(port(false));
+        say(reader, "PING");
+        say(connect(port(true), SessionCluster.ADMIN_PASSWORD), "CLIENT PAUSE 100000");
+        post(reader, "GET none");
+        await().until(() -> cluster.primary().node().server().state().pause().waiting() == 1);
+        RespConnection node = connect(cluster.primary().node().port(), SessionCluster.ADMIN_PASSWORD);
+        assertThat(say(node, "TORC ASK formats; CLIENT UNPAUSE")).matches("\\+\\d+ \\+OK");
+        assertThat(read(reader, 1)).isEqualTo("$-1");
+    }
+
+    @Test
+    void applicationsAreToldThePortsOfProxies() throws IOException {
+        cluster.awaitReplica();
+        int distance = port(true) - cluster.primary().network().port();
+        int replica = cluster.replica().node().port() + distance;
+        RespConnection client = connect(port(false));
+        assertThat(say(client, "ROLE")).contains(" " + replica + " ");
+        assertThat(say(client, "INFO"))
+                .contains(
+                        ",port=" + replica + ",",
+                        "tcp_port:" + (cluster.primary().node().port() + distance));
+    }
+
+    @Test
+    void aScriptTracksOnlyTheKeysThatItReads() throws IOException {
+        RespConnection client = connect(port(true));
+        say(client, "HELLO 3; CLIENT TRACKING ON; EVAL_RO \"return redis.call('get', KEYS[2])\" 2 declared used");
+        say(connect(port(false)), "SET declared 1; SET used 1");
+        assertThat(read(client, 1)).endsWith("used");
     }
 }

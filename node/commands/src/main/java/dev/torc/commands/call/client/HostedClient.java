@@ -16,6 +16,8 @@ public final class HostedClient {
     /** Errors with less time between them belong to one outage, so a pipeline does not wait once per command. */
     private static final long OUTAGE_GAP_NS = 1_000_000_000;
 
+    private static final long PEER_WAIT_NS = 1_000_000_000;
+
     private final Client client;
     private final LongSupplier nanoTime;
     private final long patienceNs;
@@ -28,8 +30,11 @@ public final class HostedClient {
     /** The client's command count when it resumed here. */
     private long resumedAt;
 
+    private boolean isReplaying;
+    private long replayStartNs;
     private int doubtfulCommands;
     private boolean hasUncertainExec;
+    private boolean isHungUp;
     private long waitedMs;
 
     private long epoch;
@@ -84,6 +89,23 @@ public final class HostedClient {
 
     // ---- what an earlier session has left
 
+    /** Says that the commands until {@link #resume} rebuild an earlier session. */
+    public void beginReplay() {
+        isReplaying = true;
+        replayStartNs = nanoTime.getAsLong();
+    }
+
+    public boolean isReplaying() {
+        return isReplaying;
+    }
+
+    /**
+     * Postpones a replayed command that names a client which may still be moving. Returns false once that seems gone.
+     */
+    public boolean awaitPeer() {
+        return nanoTime.getAsLong() - replayStartNs < PEER_WAIT_NS && retryLater();
+    }
+
     /**
      * Describes the next commands, which an earlier session has not answered.
      *
@@ -91,6 +113,7 @@ public final class HostedClient {
      * @param firstWaitedMs how long the first has been blocked there
      */
     public void resume(int doubtful, long firstWaitedMs) {
+        isReplaying = false;
         resumedAt = client.commands();
         doubtfulCommands = doubtful;
         waitedMs = firstWaitedMs;
@@ -99,6 +122,12 @@ public final class HostedClient {
     /** Whether the current command may have run before. */
     public boolean isInDoubt() {
         return client.commands() - resumedAt < doubtfulCommands;
+    }
+
+    /** Disconnects the client instead of running its current command. */
+    public void hangUp() {
+        isHungUp = true;
+        Wait.begin(client, HostedClient.class).postpone();
     }
 
     public void noteUncertainExec() {
@@ -110,7 +139,7 @@ public final class HostedClient {
      * the transaction's replies until the connection closes, as it does when Redis dies.
      */
     public boolean mustDisconnect() {
-        return hasUncertainExec && !isInDoubt();
+        return isHungUp || hasUncertainExec && !isInDoubt();
     }
 
     /** Returns what is left of a blocking command's timeout, where 0 stands for none. */

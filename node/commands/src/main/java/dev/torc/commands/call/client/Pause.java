@@ -39,6 +39,9 @@ public final class Pause {
     private volatile Span byCommand = Span.NONE;
     private volatile Span byFailover = Span.NONE;
 
+    /** Until when hosted clients may not read either. It is within {@link #byCommand}. */
+    private volatile long hostedUntilMs;
+
     public Pause(Keyspace keyspace, Runnable onStart) {
         this.onStart = onStart;
         this.keyspace = keyspace;
@@ -59,6 +62,12 @@ public final class Pause {
         onStart.run();
     }
 
+    /** Pauses all commands of hosted clients, but only the writes of others, because the cluster must keep working. */
+    public synchronized void startForHosted(long endMs, long nowMs) {
+        hostedUntilMs = Math.max(byCommand.untilMs, endMs);
+        start(Reason.COMMAND, endMs, true, nowMs);
+    }
+
     /** Lets commands that only read go on during the pause. */
     public synchronized void allowReads(Reason reason) {
         Span old = reason == Reason.COMMAND ? byCommand : byFailover;
@@ -77,6 +86,7 @@ public final class Pause {
     private void set(Reason reason, Span to) {
         if (reason == Reason.COMMAND) {
             keyspace.hold(Keyspace.Hold.PAUSE, to.untilMs != 0);
+            hostedUntilMs = hostedUntilMs == 0 ? 0 : to.untilMs;
             byCommand = to;
         } else {
             byFailover = to;
@@ -93,15 +103,17 @@ public final class Pause {
      * @param writes whether the command may change keys
      */
     public boolean holds(Client client, CommandSpec spec, boolean writes, long nowMs) {
-        if (!holds(spec, writes, nowMs)) {
+        if (!applies(client, spec, writes, nowMs)) {
             return false;
         }
         Wait<?> wait = waiting.add(client).endOnHangUp();
-        return holds(spec, writes, nowMs) || !wait.takeBack(); // the pause may have ended just now
+        return applies(client, spec, writes, nowMs) || !wait.takeBack(); // the pause may have ended just now
     }
 
-    private boolean holds(CommandSpec spec, boolean writes, long nowMs) {
-        return byCommand.holds(writes, nowMs) || byFailover.holds(writes, nowMs) && spec.concernsKeys();
+    private boolean applies(Client client, CommandSpec spec, boolean writes, long nowMs) {
+        return byCommand.holds(writes, nowMs)
+                || client.hosted() != null && hostedUntilMs > nowMs
+                || byFailover.holds(writes, nowMs) && spec.concernsKeys();
     }
 
     /** Lets the waiting clients continue if a pause has just ended. Called regularly. */

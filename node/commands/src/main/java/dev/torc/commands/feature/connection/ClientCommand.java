@@ -48,7 +48,11 @@ final class ClientCommand {
             throw new CommandException(Errors.BAD_PAUSE_MODE);
         }
         long milliseconds = Options.integerTimeoutMs(call, 2);
-        call.server().pause().start(Pause.Reason.COMMAND, call.nowMs() + milliseconds, writesOnly, call.nowMs());
+        if (call.client().hosted() != null && !writesOnly) {
+            call.server().pause().startForHosted(call.nowMs() + milliseconds, call.nowMs());
+        } else {
+            call.server().pause().start(Pause.Reason.COMMAND, call.nowMs() + milliseconds, writesOnly, call.nowMs());
+        }
         call.reply().ok();
     }
 

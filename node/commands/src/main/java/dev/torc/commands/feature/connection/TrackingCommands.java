@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.tracking.ClientTracking;
 import dev.torc.commands.feature.tracking.ClientTracking.Choice;
@@ -45,6 +46,13 @@ final class TrackingCommands {
 
     private static void track(Call call) {
         Options options = read(call);
+        if (options.redirect != 0
+                && lacksTarget(call, options)
+                && call.client().hosted() instanceof HostedClient hosted
+                && hosted.isReplaying()
+                && hosted.awaitPeer()) {
+            return;
+        }
         if (call.is(2, "on")) {
             String error = conflict(options, ClientTracking.of(call.client()));
             if (error != null) {
@@ -62,6 +70,10 @@ final class TrackingCommands {
         call.reply().ok();
     }
 
+    private static boolean lacksTarget(Call call, Options options) {
+        return !call.client().sees(call.server().clients().get(options.redirect));
+    }
+
     private static Options read(Call call) {
         Options options = new Options();
         for (int i = 3; i < call.count(); i++) {
@@ -72,7 +84,8 @@ final class TrackingCommands {
                     throw new CommandException("ERR A client can only redirect to a single other client");
                 }
                 options.redirect = call.requireInteger(i);
-                if (!call.client().sees(call.server().clients().get(options.redirect))) {
+                if (lacksTarget(call, options)
+                        && !(call.client().hosted() instanceof HostedClient hosted && hosted.isReplaying())) {
                     throw new CommandException("ERR The client ID you want redirect to does not exist");
                 }
             } else if (call.is(i, "bcast")) {

@@ -194,7 +194,10 @@ public final class KeyWatch {
         }
         ClientTracking how = ClientTracking.of(client);
         if (how != null) {
-            if (call.spec().isReadonly() && how.remembersReads()) {
+            // A script's own commands report the keys that it really reads.
+            if (call.spec().isReadonly()
+                    && how.remembersReads()
+                    && !call.spec().group().equals("scripting")) {
                 remember(call);
             }
             how.ran(call.spec(), client.queuedCommands() >= 0 || client.inExec());

@@ -4,6 +4,7 @@ import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.Cluster;
@@ -38,13 +39,20 @@ public final class HostedSessions {
             "script|load",
             "script|exists");
 
+    /** By this time after a planned failover has begun, all sessions have left. */
+    private static final long HANDOVER_NS = 10_000_000_000L;
+
     private final ServerState server;
     private final AtomicLong lastId = new AtomicLong();
     private final AtomicInteger subscribers = new AtomicInteger();
+    private final AtomicInteger movingSubscribers = new AtomicInteger();
     private volatile boolean isUsed;
+    private volatile long handoverNs;
+    private volatile int portDistance;
 
     private HostedSessions(ServerState server) {
         this.server = server;
+        this.handoverNs = server.nanoTime() - HANDOVER_NS;
     }
 
     public static HostedSessions of(ServerState server) {
@@ -69,6 +77,11 @@ public final class HostedSessions {
         return subscribers;
     }
 
+    /** Returns how many of the subscribers have departed, and are on their way to the next primary. */
+    public AtomicInteger movingSubscribers() {
+        return movingSubscribers;
+    }
+
     /** Whether sessions belong here: this node is the primary of its cluster's only shard. */
     public boolean areAtHome() {
         return server.cluster() instanceof Cluster cluster && isOnlyPrimary(cluster.view());
@@ -76,6 +89,37 @@ public final class HostedSessions {
 
     private static boolean isOnlyPrimary(ClusterView view) {
         return view.isPrimary() && view.shards().size() == 1;
+    }
+
+    /** Notes that this primary begins a planned failover. */
+    public void noteHandover() {
+        handoverNs = server.nanoTime();
+    }
+
+    /** Notes that a client leaves, and may publish, ahead of some subscribers. */
+    public void noteOvertaking() {
+        handoverNs = server.nanoTime() - HANDOVER_NS;
+    }
+
+    /** Whether clients may have published at another primary without waiting for this node's subscribers. */
+    public boolean areSubscribersBehind() {
+        return server.cluster() instanceof Cluster cluster
+                && !cluster.view().isPrimary()
+                && server.nanoTime() - handoverNs >= HANDOVER_NS;
+    }
+
+    /** Sets what to add to any node's port to get the port of its machine's proxy. */
+    public void portDistance(int distance) {
+        portDistance = distance;
+    }
+
+    /**
+     * Returns the port at which a client can use a node's machine. The applications' password works only at proxies.
+     */
+    public int portFor(Client client, int nodePort) {
+        return nodePort != 0 && client.hosted() instanceof HostedClient hosted && hosted.isApplication()
+                ? nodePort + portDistance
+                : nodePort;
     }
 
     /** Whether a failover has lost a write that was acknowledged to a client. */
@@ -105,8 +149,16 @@ public final class HostedSessions {
 
     /** Returns the check that keeps a write from running twice after a session was lost. */
     public AdmissionCheck repeats() {
-        return checking((call, hosted, context) ->
-                !hosted.isInDoubt() || isRepeatable(call, context) ? Verdict.RUN_REPEATS : UNCERTAIN);
+        return checking((call, hosted, context) -> {
+            if (!hosted.isInDoubt() || isRepeatable(call, context)) {
+                return Verdict.RUN_REPEATS;
+            }
+            if (context.isRequest() && call.spec().isBlocking()) {
+                hosted.hangUp(); // idle job workers reconnect when Redis dies, but exit on an unknown error
+                return Verdict.WAIT;
+            }
+            return UNCERTAIN;
+        });
     }
 
     private static boolean isRepeatable(Call call, AdmissionCheck.Context context) {

@@ -161,6 +161,19 @@ public final class RunningScripts implements AdmissionCheck {
         return isStalled ? nowNs - stallStartNs : 0;
     }
 
+    /**
+     * Stops all scripts and functions that keep the server busy. Returns false if one has written, and so continues.
+     */
+    public boolean killSlow() {
+        boolean areStopped = true;
+        for (ScriptRun loop : loops) {
+            if (loop.slow() instanceof ScriptRun.Slow script) {
+                areStopped &= !UNKILLABLE.equals(loop.kill(script.kind()));
+            }
+        }
+        return areStopped;
+    }
+
     /** Runs SCRIPT KILL or FUNCTION KILL for a proxy in this process. Returns the error to reply, or null. */
     public @Nullable String kill(boolean isFunction) {
         return kill(isFunction ? ScriptKind.FUNCTION : ScriptKind.SCRIPT);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * first, and among them those whose last use is the longest time ago. Clients then get NOSCRIPT and send the text
  * again, as after a restart.
  */
-final class ScriptCache {
+public final class ScriptCache {
     static final StateKey<ServerState, ScriptCache> KEY = new StateKey<>(ScriptCache::new);
 
     /**
@@ -35,6 +35,14 @@ final class ScriptCache {
 
     private static final int EVALUATED_MAX = 500;
 
+    /**
+     * A script that other nodes should have too.
+     *
+     * @param number grows with each offer, from 1
+     * @param isCopy whether another node has sent it
+     */
+    public record Offer(long number, LuaString source, boolean isCopy) {}
+
     /** A script with the age of its last use. */
     final class Entry extends QuotaItem {
         private final Script script;
@@ -44,6 +52,11 @@ final class ScriptCache {
 
         /** The last use that the order of {@link #evaluated} knows. */
         private long ranked = added;
+
+        /** Its number among the {@link Offer}s, or 0. */
+        private volatile long offered;
+
+        private boolean isCopy;
 
         private Entry(Script script, QuotaOwner sender) {
             super(sender);
@@ -84,13 +97,16 @@ final class ScriptCache {
     /** What was alive in the whole heap at that time. */
     private long liveBytes;
 
+    private long offers;
+    private volatile Runnable onOffer = () -> {};
+
     private ScriptCache(ServerState server) {
         this.server = server;
         this.commands = server.commands();
         server.whenForgotten(holdings::close);
     }
 
-    static ScriptCache of(ServerState server) {
+    public static ScriptCache of(ServerState server) {
         return server.states().get(KEY);
     }
 
@@ -117,7 +133,32 @@ final class ScriptCache {
 
     /** Returns the script with this digest in upper or lower case, or null. */
     @Nullable Entry find(String sha1) {
-        return bySha1.get(sha1.toLowerCase(Locale.ROOT));
+        Entry entry = bySha1.get(sha1.toLowerCase(Locale.ROOT));
+        if (entry != null && entry.offered == 0) {
+            offer(entry);
+        }
+        return entry;
+    }
+
+    private synchronized void offer(Entry entry) {
+        if (entry.offered == 0) {
+            entry.offered = ++offers;
+            onOffer.run();
+        }
+    }
+
+    /** Sets a short action for each new {@link Offer}. */
+    public void onOffer(Runnable action) {
+        onOffer = action;
+    }
+
+    /** Returns the cached scripts that were offered after a number, in order. */
+    public synchronized List<Offer> offersAfter(long number) {
+        return bySha1.values().stream()
+                .filter(entry -> entry.offered > number)
+                .map(entry -> new Offer(entry.offered, entry.script.source(), entry.isCopy))
+                .sorted(Comparator.comparingLong(Offer::number))
+                .toList();
     }
 
     /**
@@ -137,6 +178,7 @@ final class ScriptCache {
         if (known != null) {
             if (isLoaded) {
                 evaluated.remove(known);
+                offer(known);
             }
             return known;
         }
@@ -156,6 +198,11 @@ final class ScriptCache {
         bySource.put(script.source(), entry);
         bySha1.put(script.sha1(), entry);
         holdings.add(entry, script.heapBytes());
+        entry.isCopy = sender.forOneShard();
+        // An application that generates its scripts fills the cache. Such scripts are offered when named by digest.
+        if (isLoaded || evaluated.size() < EVALUATED_MAX) {
+            offer(entry);
+        }
         return entry;
     }
 

@@ -9,6 +9,7 @@ import dev.torc.commands.call.StepDown;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.Replication.Acknowledgement;
+import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FormatLevel;
@@ -96,7 +97,7 @@ public final class ReplicationCommands {
         for (Replication.Replica replica : replicas) {
             reply.array(3);
             reply.bulk(replica.host());
-            reply.bulk(Integer.toString(replica.port()));
+            reply.bulk(Integer.toString(HostedSessions.of(call.server()).portFor(call.client(), replica.port())));
             reply.bulk(Long.toString(replica.offset()));
         }
     }

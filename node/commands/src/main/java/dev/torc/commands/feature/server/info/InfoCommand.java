@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server.info;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.hosting.HostedSessions;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
 /** INFO [section ...]: replies with the server's state. */
 public final class InfoCommand {
@@ -61,6 +63,8 @@ public final class InfoCommand {
         out.field("torc_role", "proxy");
     });
 
+    private static final Pattern PORT = Pattern.compile("(?m)^(?<field>tcp_port:|slave\\d+:ip=[^,]*,port=)(\\d+)");
+
     private InfoCommand() {}
 
     public static void info(Call call) {
@@ -70,6 +74,12 @@ public final class InfoCommand {
                 : new InfoText(Map.of("redis_mode", "standalone", "cluster_enabled", 0));
         String text = read(SECTIONS, new InfoSource(call.server(), call.nowMs()), wanted, out)
                 .toString();
+        if (call.client().hosted() != null) {
+            HostedSessions sessions = HostedSessions.of(call.server());
+            text = PORT.matcher(text)
+                    .replaceAll(
+                            found -> "${field}" + sessions.portFor(call.client(), Integer.parseInt(found.group(2))));
+        }
         call.reply().verbatim("txt", text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
