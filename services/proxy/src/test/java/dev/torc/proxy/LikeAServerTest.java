@@ -77,6 +77,20 @@ class LikeAServerTest {
     }
 
     @Test
+    void toolsCanAnnounceAndDetectCompressedData(@TempDir Path directory) throws IOException {
+        try (RunningServer node = RunningServer.plain(directory);
+                ProxyServer own = TestProxy.to(node.port())) {
+            ask(node.port(), "CONFIG SET maxmemory 8mb");
+            assertThat(ask(own.port(), "INFO compression")).doesNotContain("Compression");
+            assertThat(ask(own.port(), "ENTRY COMPRESSED")).contains("OK");
+            assertThat(ask(own.port(), "INFO compression")).contains("compression_enabled:0");
+
+            ask(node.port(), "CONFIG SET compression yes");
+            assertThat(ask(own.port(), "INFO")).contains("compression_enabled:1", "compression_plain_bytes:");
+        }
+    }
+
+    @Test
     void infoDescribesTheProxy() {
         assertThat(ask(proxy.port(), "INFO server"))
                 .contains("\ntorc_role:proxy\r", "\ntcp_port:" + proxy.port() + "\r", "\nevent_loops:2\r")

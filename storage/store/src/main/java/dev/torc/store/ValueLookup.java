@@ -35,7 +35,7 @@ public final class ValueLookup {
     private final View hashBytes = new View();
     private final Collection hash;
     private boolean readsPart;
-    private boolean modifiesCompressed;
+    private boolean hasExcess;
 
     /** The keys that the command may decompress, and cannot leave to the background compressor. */
     private final List<Modified> excess = new ArrayList<>();
@@ -56,21 +56,27 @@ public final class ValueLookup {
     public void releaseViews() {
         viewed = 0;
         readsPart = false;
-        if (modifiesCompressed) {
-            modifiesCompressed = false;
-            excess.clear();
-        }
     }
 
     /**
-     * Ends a command of a transaction or script, whose locks keep the compressor out. If decompressed values have taken
-     * too much memory, this thread compresses those of the command.
+     * Ends a command while it still holds its locks. Recompresses the values that it has edited if memory is short and
+     * the compressor cannot help, because it is off or a transaction or script keeps it out.
      */
-    public void endNestedCommand() {
-        while (modifiesCompressed && !excess.isEmpty()) {
-            Modified key = excess.removeLast();
-            keyspace.partitionOf(key.hash).compressed().compressNow(key.db, key.hash);
+    public void endCommand() {
+        if (hasExcess) {
+            compressExcess();
         }
+    }
+
+    private void compressExcess() {
+        excess.forEach(key -> keyspace.partitionOf(key.hash).compressed().compressNow(key.db, key.hash));
+        abortCommand();
+    }
+
+    /** Replaces {@link #endCommand} for a command that has failed, and may have lost its locks. */
+    public void abortCommand() {
+        hasExcess = false;
+        excess.clear();
     }
 
     /** Declares that the command reads only a small part of its value, which should stay plain while there is room. */
@@ -109,11 +115,11 @@ public final class ValueLookup {
         if (!Record.isCompressed(record)) {
             return fetch(db, key, record, access);
         }
-        modifiesCompressed = true;
         CompressedValues values = partition.compressed();
         if (values.isActive()
                 ? keyspace.memory().isShortOf(-Compression.MAX_INFLATED_EXCESS_BYTES)
                 : !keyspace.memory().hasPlentyOfRoom(Record.stringLength(record))) {
+            hasExcess = true;
             excess.add(new Modified(db, key.hash()));
         }
         return type == Record.JSON || mayUseDraft && values.takesDraft(db, key, record)

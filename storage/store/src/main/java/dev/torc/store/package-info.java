@@ -42,7 +42,7 @@
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
  *   shared  LargeCollections LargeCollectionWriter PackedValue
- *   own     EntryMoves RecordSpace OpaqueView ValueLookup ValueOffloadedException MaxmemoryException
+ *   own     EntryMoves RecordSpace OpaqueView ValueLookup ValueOffloadedException
  *   uses    records index keyspace expiry maxmemory ssd compression tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching

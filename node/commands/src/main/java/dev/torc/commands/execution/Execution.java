@@ -42,7 +42,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.SlotStatsSetting;
 import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MaxmemoryException;
 import dev.torc.store.Partition;
 import dev.torc.store.ReadAhead;
 import dev.torc.store.Record;
@@ -176,7 +175,6 @@ final class Execution {
         }
         long errorsBefore = errors();
         run(spec, handler, Locking.NONE, 0, nowMs);
-        call.values().endNestedCommand();
         nestedErrors += errors() - errorsBefore;
     }
 
@@ -193,7 +191,6 @@ final class Execution {
             fail(spec, e, mark);
         }
         endShort(spec, mark, shieldedBefore, errorsBefore);
-        call.values().endNestedCommand();
         nestedErrors += errors() - errorsBefore;
     }
 
@@ -325,10 +322,10 @@ final class Execution {
 
     /** Replaces what a command has replied since a mark by an error, or postpones it until a value is in memory. */
     private void fail(CommandSpec spec, RuntimeException problem, long mark) {
+        call.values().abortCommand();
         reply.truncate(mark);
         switch (problem) {
             case MemoryExhaustedException _ -> reply.error(Errors.MEMORY_EXHAUSTED);
-            case MaxmemoryException _ -> reply.error(Errors.OUT_OF_MEMORY);
             case HeapExhaustedException _ -> reply.error(HeapExhaustedException.REPLY);
             case TextTooLongException _ -> reply.error(Errors.ARGUMENTS_TOO_LONG);
             case ValueOffloadedException offloaded -> {
@@ -587,6 +584,7 @@ final class Execution {
         } else {
             invokeObserved(handler);
         }
+        call.values().endCommand();
     }
 
     private void invokeObserved(CommandHandler plain) {

@@ -514,6 +514,20 @@ class CompressedReadsTest {
         return reply;
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"hexpire h1 99 fields 1 n", "hset h3 x y", "json.del doc $.n", "setbit page 7 0"})
+    void editsRespectTheLimitAfterCompressionIsTurnedOff(String command) {
+        storeHashesAndDocument();
+        compression.mode(Compression.Mode.NO);
+        int nodeTableBytes = command.contains("h3") ? 4_096 : 0; // allocated with a partition's first tree
+        memory.maxmemory(memory.usedBytesNow() + nodeTableBytes + 800);
+
+        assertThat(runOnBoth(command.split(" "))).doesNotStartWith("-");
+        assertThat(compression.stats().keys()).isEqualTo(5);
+        assertThat(memory.isShortOf(0)).isFalse();
+        runOnBoth("dump", command.split(" ")[1]);
+    }
+
     @Test
     void deletingFieldsOverTheLimitNeedsNoMemoryAfterCompressionIsTurnedOff() {
         memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());

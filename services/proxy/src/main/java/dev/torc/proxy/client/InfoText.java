@@ -52,6 +52,7 @@ record InfoText(ClientLoop loop) {
         PrimariesInfo nodes = loop.primariesInfo();
         boolean isCheap = nodes.isComplete() && loop.placement().shards().size() <= ALWAYS_ASKED_MAX;
         return wanted.contains("keyspace")
+                || wanted.contains("compression")
                 || wanted.contains("memory") && nodes.isOld()
                 || !Collections.disjoint(wanted, WITH_COUNTERS) && (isCheap || nodes.isOld());
     }
@@ -62,6 +63,7 @@ record InfoText(ClientLoop loop) {
         InfoTotals totals = loop.primariesInfo().totals();
         return Stream.of(
                         loop.proxy().info(wanted, fields(totals)),
+                        byDefault || wanted.contains("compression") ? totals.compression() : "",
                         (all || wanted.contains("commandstats"))
                                         && !totals.primaries().isEmpty()
                                 ? totals.commandStats()

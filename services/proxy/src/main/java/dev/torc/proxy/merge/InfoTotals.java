@@ -75,6 +75,19 @@ public record InfoTotals(List<InfoReply> primaries) {
         });
     }
 
+    /** Returns the sizes in the section {@code compression}, or nothing if no primary has used compression. */
+    public String compression() {
+        if (primaries.stream().allMatch(info -> info.text("compression_enabled").isEmpty())) {
+            return "";
+        }
+        StringBuilder text = new StringBuilder("# Compression\r\n");
+        text.append("compression_enabled:" + Long.signum(sum("compression_enabled")) + "\r\n");
+        for (String name : List.of("compressed_keys", "compression_plain_bytes", "compression_stored_bytes")) {
+            text.append(name + ":" + sum(name) + "\r\n");
+        }
+        return text.toString();
+    }
+
     public String commandStats() {
         return section(
                 "Commandstats",
