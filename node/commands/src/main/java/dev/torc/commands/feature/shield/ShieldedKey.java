@@ -214,6 +214,14 @@ final class ShieldedKey {
         return loads.takeTimedOut(nowMs) && overtakenMs != 0 && nowMs - overtakenMs <= LoadHistory.LOAD_MS_MAX;
     }
 
+    /** Returns whether every miss has had a plausible SET so long ago that this client's is a writer's. */
+    boolean isRoundOver(long client, long nowMs) {
+        return loads.open(nowMs) == 0
+                && loadMs >= rule.history.tooShortMs()
+                && nowMs - loadedMs > Math.max(KeyState.QUIET_MS, rule.history.usualMs())
+                && !(readers.isLoader(client) && loads.isDoubted(nowMs));
+    }
+
     boolean wasMissed(long nowMs) {
         return missedMs != 0 && nowMs - missedMs <= rule.windowMs();
     }

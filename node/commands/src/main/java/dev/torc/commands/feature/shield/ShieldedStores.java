@@ -112,7 +112,9 @@ public final class ShieldedStores {
         if (!known.wasMissed(nowMs)) {
             return true;
         }
-        boolean isContested = known.state.hasValue() && digest != known.digest;
+        // Verifying a writer's value could replace it with that of a lagging database replica.
+        boolean isWrite = known.rule.isAdaptive() && known.isRoundOver(Reader.idOf(call.client()), nowMs);
+        boolean isContested = known.state.hasValue() && digest != known.digest && !isWrite;
         long takenOverMs = shield.takenOverMs(known.db, known.hash);
         boolean isInherited =
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);

@@ -137,6 +137,14 @@ class InvariantsTest {
                 .containsOnly("v");
     }
 
+    /** A verification might read a lagging database replica. */
+    @ParameterizedTest
+    @CsvSource({"A, A, last", "A, B, last", "B, A, nil"})
+    void aGuessLeavesAWriteAfterAFinishedLoadAlone(String first, String second, String kept) {
+        server.run("A get p:1; 50; " + first + " set p:1 first; 300; " + second + " set p:1 last");
+        assertThat(server.run("5000; C get p:1")).isEqualTo(kept);
+    }
+
     /** Each of the two keys has a credit of four rounds. */
     @Test
     void keysThatOneLoadReplacesDoNotPayForEachOther() {
