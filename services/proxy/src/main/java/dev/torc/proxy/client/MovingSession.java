@@ -229,7 +229,7 @@ final class MovingSession implements SessionUser {
             giveUp("its subscriptions took so long to move that it may have missed messages");
             return;
         }
-        if (!isNew) {
+        if (!isNew || id != 0) { // a new client has an id if it has passed through the former primary
             long waitedMs = is(Modes.BLOCKED) ? (loop.nowNs() - blockedNs) / MS : 0;
             at.host.resume(new Resumption(pending.doubtful(), waitedMs, is(Modes.WATCHING), writeEpoch, writePosition));
         }

@@ -25,6 +25,8 @@ class SessionScriptsTest {
     private static final List<String> FILES = Effort.of(
             List.of(
                     "connection",
+                    "info",
+                    "functions",
                     "client",
                     "protocol",
                     "scan",
@@ -41,6 +43,9 @@ class SessionScriptsTest {
     private static final Pattern DIFFERENT = Pattern.compile(
             "(?i)'wait'|> (INFO commandstats|DEBUG RELOAD|REPLICAOF|SLAVEOF|FAILOVER|WAIT|ROLE|ACL|SLOWLOG LEN|CONFIG REWRITE|CONFIG GET \\*|AUTH default secret"
                     + "|CONFIG SET (requirepass|proto-max-bulk-len|min-replicas|maxmemory (1|1000k)\\b))");
+
+    /** These also count the cluster's own commands. The rest of their script can be compared. */
+    private static final String WITH_COMMANDSTATS = "> INFO (all|everything)";
 
     /** A server with the admin password, whose ports take turns. */
     private record WithLogin(String name, List<Integer> ports, AtomicInteger turn) implements ServerUnderTest {
@@ -103,7 +108,11 @@ class SessionScriptsTest {
                             .distinct()
                             .map(name -> new Step.Call(name, Step.Match.EXACT, List.of("PING")))
                     : Stream.empty();
-            List<Step> steps = Stream.concat(logins, script.steps().stream().flatMap(SessionScriptsTest::withLogin))
+            List<Step> steps = Stream.concat(
+                            logins,
+                            script.steps().stream()
+                                    .filter(step -> !step.toString().matches(WITH_COMMANDSTATS))
+                                    .flatMap(SessionScriptsTest::withLogin))
                     .toList();
             for (Script.Session session : Effort.of(List.of(script.sessions().getLast()), script.sessions())) {
                 duel.run(steps, session)

@@ -31,9 +31,8 @@ final class FunctionCommands {
         String source = call.text(call.count() - 1);
         String name = Library.nameIn(source);
         String exists = "ERR Library '" + name + "' already exists";
-        if (!replaces
-                && !ClusterChange.isNeeded(call.server())
-                && LoadedLibraries.of(call).library(name) != null) {
+        boolean isTaken = !replaces && LoadedLibraries.of(call).library(name) != null;
+        if (isTaken && (!ClusterChange.isNeeded(call.server()) || !call.showsCluster())) {
             throw new CommandException(exists); // Redis says so before it looks at the code
         }
         Library library = loadForAllServers(call, source);
