@@ -2,6 +2,7 @@ package dev.torc.commands.feature.memcached;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.commands.feature.survey.EditSampler;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.Verb;
@@ -94,8 +95,13 @@ final class TextRequests {
         if (verb == Verb.CAS) {
             x.count(!exists ? Counter.CAS_MISSES : stored ? Counter.CAS_HITS : Counter.CAS_BADVAL);
         }
-        if (stored && verb != Verb.APPEND && verb != Verb.PREPEND && (verb == Verb.CAS || x.keepsData())) {
+        if (stored
+                && verb != Verb.APPEND
+                && verb != Verb.PREPEND
+                && (verb == Verb.CAS || x.keepsData(x.expireAtMs(x.request.exptime())))) {
             x.store(x.call().address(3), x.call().length(3), x.request.clientFlags(), x.request.exptime());
+        } else if (!stored && !exists) {
+            ShieldedStores.foundNothing(x.call(), x.key());
         }
         reply(x, stored ? STORED : verb != Verb.CAS ? NOT_STORED : exists ? EXISTS : NOT_FOUND);
     }
