@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.Memory;
+import dev.torc.proxy.link.PassingError;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.resp.Resp;

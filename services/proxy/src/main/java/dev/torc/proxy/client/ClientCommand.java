@@ -4,6 +4,7 @@ import dev.torc.commands.feature.maintenance.MaintenanceCommand;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.ReplyMode;
 import java.util.Locale;
 
 /** Runs the subcommands of CLIENT that a proxy runs in a way of its own. */

@@ -6,6 +6,7 @@ import dev.torc.protocol.reply.BufferPool;
 import dev.torc.proxy.hotkeys.Freshness;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.PassingError;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.link.Term;

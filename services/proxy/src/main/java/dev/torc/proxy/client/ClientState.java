@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.users.User;
+import dev.torc.proxy.resp.ReplyMode;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.server.hosting.Login;

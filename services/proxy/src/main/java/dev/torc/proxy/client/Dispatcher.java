@@ -18,6 +18,7 @@ import dev.torc.proxy.merge.Merges;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.MultiFetch;
 import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;

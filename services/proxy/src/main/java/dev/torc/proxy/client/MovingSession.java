@@ -1,6 +1,8 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.hosting.Replay;
+import dev.torc.proxy.link.PendingRequests;
+import dev.torc.proxy.link.SessionReplay;
 import dev.torc.proxy.link.SessionUser;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.server.hosting.Modes;

@@ -5,6 +5,7 @@ import dev.torc.memory.Memory;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.MultiFetch;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
 import java.util.HashMap;

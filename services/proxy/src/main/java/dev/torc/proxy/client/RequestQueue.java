@@ -6,6 +6,7 @@ import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.client.ClientRequest.State;
 import dev.torc.proxy.hotkeys.Freshness;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.PassingError;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.resp.Answer;

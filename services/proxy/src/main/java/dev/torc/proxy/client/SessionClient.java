@@ -1,9 +1,11 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.proxy.link.SessionReplay;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.ReplyMode;
 import dev.torc.server.hosting.Modes;
 import dev.torc.server.hosting.Opening;
 import dev.torc.server.hosting.SessionCarrier;

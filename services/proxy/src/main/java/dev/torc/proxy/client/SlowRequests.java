@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.stats.CommandLog;
 import dev.torc.commands.feature.stats.LoggedCommand;
+import dev.torc.proxy.resp.RequestText;
 import dev.torc.proxy.tenant.Tenant;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

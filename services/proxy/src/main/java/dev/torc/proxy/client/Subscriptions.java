@@ -6,6 +6,7 @@ import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.client.Subscription.Kind;
+import dev.torc.proxy.link.PassingError;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;

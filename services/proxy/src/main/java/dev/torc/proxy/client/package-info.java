@@ -20,16 +20,16 @@
  *   uses    connection routing pubsub tracking memcached sessions statistics
  *
  * connection: reads a client's requests and sends its replies, within its limits
- *   shared  Client ClientState ClientActivity ReplyMode
+ *   shared  Client ClientState ClientActivity
  *   uses    loop routing requests transactions pubsub tracking
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it
  *   shared  Dispatcher Route KeyGroups ReplicaReads WarmUp SearchTurns
- *   own     Splitter MultiFetch KeyScans
+ *   own     Splitter KeyScans
  *   uses    loop connection requests transactions pubsub tracking local
  *
  * requests: keeps a client's replies in order, and sends a request again where that is safe
- *   shared  RequestQueue ClientRequest BlockingCommand PassingError AcknowledgedWrites LoadWait
+ *   shared  RequestQueue ClientRequest BlockingCommand AcknowledgedWrites LoadWait
  *   uses    loop connection routing transactions statistics
  *
  * transactions: MULTI, EXEC and WATCH
@@ -48,7 +48,7 @@
  *
  * sessions: clients with their own session at the only primary
  *   shared  SessionClient SessionRoutes
- *   own     MovingSession PendingRequests SessionReplay
+ *   own     MovingSession
  *   uses    loop connection transactions pubsub tracking local statistics
  *
  * memcached: clients that speak memcached's protocol
@@ -63,7 +63,7 @@
  *
  * statistics: counters, slow requests and the page /metrics
  *   shared  LoopStats SlowRequests
- *   own     RequestText ProxyMetrics
+ *   own     ProxyMetrics
  *   uses    loop connection requests
  * </pre>
  */

@@ -1,11 +1,11 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.resp;
 
 import dev.torc.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the first words of a request for people. */
-final class RequestText {
+public final class RequestText {
     private static final int BYTES_MAX = 1024;
     private static final int WORDS_MAX = 16;
     private static final int WORD_MAX = 128;
@@ -17,7 +17,7 @@ final class RequestText {
      *
      * @param address of a request as nodes get it
      */
-    static List<String> words(long address, int length) {
+    public static List<String> words(long address, int length) {
         String text = Memory.toLatin1(address, Math.min(length, BYTES_MAX));
         if (!text.startsWith("*")) {
             // the request is in memcached's protocol

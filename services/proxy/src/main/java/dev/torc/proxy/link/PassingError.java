@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.link;
 
 import dev.torc.memory.Memory;
 import dev.torc.proxy.topology.NodeAddress;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param elsewhere the node to send the command to; null if the same node may accept it later
  * @param asking whether that node needs ASKING before the command
  */
-record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking) {
+public record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking) {
     /** Longest text of such an error. Longer ones are never passing errors. */
     private static final int LENGTH_MAX = 512;
 
@@ -21,7 +21,7 @@ record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking
      * @param cluster whether the node belongs to a cluster, where a primary may become a replica
      * @return null if the error does not go away, so that the client must get it
      */
-    static @Nullable PassingError of(long address, int length, boolean cluster) {
+    public static @Nullable PassingError of(long address, int length, boolean cluster) {
         int second = Memory.getByte(address + 1);
         if (length > LENGTH_MAX || length < 8 || "MACTLRUE".indexOf(second) < 0) {
             return null;
@@ -42,7 +42,7 @@ record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking
     }
 
     /** Returns the error for a client, if the reason has not gone in time. The client knows only one server. */
-    String forClient() {
+    public String forClient() {
         return switch (text.split(" ", 2)[0]) {
             case "MOVED", "ASK" -> "ERR not executed: its key is moving to another node";
             case "TRYAGAIN", "UNBLOCKED" -> "ERR not executed:" + text.substring(Math.max(0, text.indexOf(' ')));

@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.link;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
@@ -6,7 +6,7 @@ import dev.torc.protocol.reply.Bytes;
 import java.util.Objects;
 
 /** The requests that a client's session has not answered, kept so that another session can run them. */
-final class PendingRequests {
+public final class PendingRequests {
     /** Most unanswered bytes that a node gets, unless one request is larger. */
     private static final int WINDOW_BYTES = 1 << 20;
 
@@ -20,29 +20,29 @@ final class PendingRequests {
     private int sentBytes;
     private int doubtful;
 
-    PendingRequests(BufferPool pool) {
+    public PendingRequests(BufferPool pool) {
         bytes = new Bytes(pool);
         entries = new Bytes(pool);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return entries.isEmpty();
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return bytes.length() >= WINDOW_BYTES;
     }
 
-    int count() {
+    public int count() {
         return entries.length() / ENTRY_BYTES;
     }
 
-    Bytes bytes() {
+    public Bytes bytes() {
         return bytes;
     }
 
     /** Returns false if there is no memory for the request. */
-    boolean add(long address, int length, long nowNs) {
+    public boolean add(long address, int length, long nowNs) {
         if (!entries.reserve(ENTRY_BYTES) || !bytes.append(address, length)) {
             return false;
         }
@@ -56,12 +56,12 @@ final class PendingRequests {
         return Memory.getInt(entries.first() + (long) Objects.checkIndex(index, count()) * ENTRY_BYTES);
     }
 
-    long firstArrivalNs() {
+    public long firstArrivalNs() {
         Objects.checkIndex(0, count());
         return Memory.getLong(entries.first() + Long.BYTES);
     }
 
-    void removeFirst() {
+    public void removeFirst() {
         int length = length(0);
         bytes.drop(length);
         entries.drop(ENTRY_BYTES);
@@ -70,35 +70,35 @@ final class PendingRequests {
     }
 
     /** Replaces the first request while none is sent. Returns false if there is no memory. */
-    boolean replaceFirst(byte[] request) {
+    public boolean replaceFirst(byte[] request) {
         bytes.drop(length(0));
         Memory.putLong(entries.first(), request.length);
         return bytes.prepend(request);
     }
 
-    long unsentAddress() {
+    public long unsentAddress() {
         return bytes.first() + sentBytes;
     }
 
-    int unsentBytes() {
+    public int unsentBytes() {
         return bytes.length() - sentBytes;
     }
 
-    void sent(int length) {
+    public void sent(int length) {
         sentBytes += length;
     }
 
-    boolean isAnySent() {
+    public boolean isAnySent() {
         return sentBytes > 0;
     }
 
     /** Returns how many of the first requests a lost session may have run. */
-    int doubtful() {
+    public int doubtful() {
         return doubtful;
     }
 
     /** Makes all requests unsent again. */
-    void rewind(boolean mayHaveRun) {
+    public void rewind(boolean mayHaveRun) {
         for (int i = 0; mayHaveRun && i < count() && sentBytes >= length(i); i++) {
             sentBytes -= length(i);
             doubtful = Math.max(doubtful, i + 1);
@@ -106,7 +106,7 @@ final class PendingRequests {
         sentBytes = 0;
     }
 
-    void clear() {
+    public void clear() {
         bytes.release();
         entries.release();
         sentBytes = 0;

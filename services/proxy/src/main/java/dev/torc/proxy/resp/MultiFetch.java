@@ -1,27 +1,25 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.resp;
 
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.proxy.resp.Answer;
-import dev.torc.proxy.resp.CommandWords;
 
 /**
  * What sets MFETCH apart from MGET in the proxy. It stands for many FETCH or GET commands, and is treated like them.
  */
-final class MultiFetch {
+public final class MultiFetch {
     private MultiFetch() {}
 
     /** Whether a command stands for FETCH, which no replica answers. */
-    static boolean standsForFetch(CommandSpec spec, CommandWords words) {
+    public static boolean standsForFetch(CommandSpec spec, CommandWords words) {
         return spec.name().equals("mfetch") && words.is(1, "fresh");
     }
 
     /** Whether a command stands for GET, which also asks the former pool during a {@link WarmUp}. */
-    static boolean standsForGet(CommandSpec spec, CommandWords words) {
+    public static boolean standsForGet(CommandSpec spec, CommandWords words) {
         return spec.name().equals("mfetch") && words.is(1, "any");
     }
 
     /** Returns the reply that tells the client to ask for each key alone. */
-    static byte[] askAlone(CommandWords words, boolean resp3) {
+    public static byte[] askAlone(CommandWords words, boolean resp3) {
         Answer answer = new Answer(resp3).array(2 * (words.count() - 2));
         for (int i = 2; i < words.count(); i++) {
             answer.nullValue().nullValue();

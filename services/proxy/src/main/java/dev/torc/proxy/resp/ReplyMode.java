@@ -1,7 +1,7 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.resp;
 
 /** The modes of CLIENT REPLY. */
-enum ReplyMode {
+public enum ReplyMode {
     ON,
     OFF,
     /** The next command gets no reply. */
@@ -9,12 +9,12 @@ enum ReplyMode {
     /** The current command gets no reply. */
     SKIP_THIS;
 
-    boolean isMuted() {
+    public boolean isMuted() {
         return this == OFF || this == SKIP_THIS;
     }
 
     /** Returns the mode for the next command. */
-    ReplyMode next() {
+    public ReplyMode next() {
         return switch (this) {
             case SKIP_NEXT -> SKIP_THIS;
             case SKIP_THIS -> ON;
