@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.maintenance.Maintenance;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.Journal;
 import dev.torc.links.Heartbeat;
@@ -360,7 +361,10 @@ public final class ClusterRole {
     /** A new primary has no deadline until its lease lists its replicas. Its first writes wait for that. */
     private synchronized void noteWritesOver() {
         long nowNs = server.nanoTime();
-        writesOver = nowNs - repliesUntilNs >= WAITING_NS && nowNs - leadsSinceNs >= REPLICAS_WAIT_NS;
+        writesOver = nowNs - repliesUntilNs >= WAITING_NS
+                && nowNs - leadsSinceNs >= REPLICAS_WAIT_NS
+                && nowNs - repliesUntilNs
+                        >= WAITING_NS + RunningScripts.of(server).stallNs();
     }
 
     // ---- what the cluster's decisions ask

@@ -12,6 +12,7 @@ import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.environment.WriteCopies;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.feed.tool.ToolFeeds;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
@@ -466,7 +467,13 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     private @Nullable String refusalOfPrimary(CommandSpec command) {
-        return command.isWrite() && (lacksGoodReplicas() || lacksReplicasToAck()) ? Errors.NO_REPLICAS.text() : null;
+        // Replicas reconnect after a long script. Writes wait for them meanwhile.
+        return command.isWrite()
+                        && (lacksGoodReplicas()
+                                || lacksReplicasToAck()
+                                        && RunningScripts.of(server).stallNs() == 0)
+                ? Errors.NO_REPLICAS.text()
+                : null;
     }
 
     private boolean lacksGoodReplicas() {

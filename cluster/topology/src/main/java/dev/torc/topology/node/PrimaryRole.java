@@ -131,6 +131,7 @@ final class PrimaryRole implements Role {
         candidates.observe(node.replicasOf(shard), leads ? control.promises() : Map.of(), nowNanos);
         confirmedOffset = node.transfers().confirmedOffset();
         inSync.want(node.acks());
+        inSync.excuse(control.scriptNanos());
         inSync.observe(
                 connectedReplicas,
                 process -> InSyncList.isEligible(process, shard, inSync.listed(), node.topology()),

@@ -681,7 +681,7 @@ class FailoverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = 1)
+    @ValueSource(ints = {0, 1})
     void aPrimaryWithAnEndlessScriptIsReplacedWithinFortySeconds(int acks) {
         play(acks, 2, (world, primary) -> {
             world.running(primary).replication.beginScript();
