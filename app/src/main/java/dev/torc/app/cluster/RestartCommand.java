@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "A supervisor must restart each node after it exits: Restart=always for systemd,",
-            "--restart always for Docker. If shards have replicas, clients see only redirects."
+            "--restart always for Docker. If shards have replicas, clients see only redirects.",
+            "Under 'torc up', each machine also disconnects its clients once."
         })
 final class RestartCommand extends ClusterCommand.Looking {
     private static final String SKIPPED = " was skipped (a spare of the new version takes no commands until it knows"

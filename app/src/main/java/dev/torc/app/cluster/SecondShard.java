@@ -12,6 +12,8 @@ final class SecondShard {
               - Other transactions, scripts and multi-key commands, such as RENAME or BRPOP, get CROSSSLOT.
               - Through the proxy, MGET, MSET, DEL and EXISTS keep working, but are no longer atomic.
               - Move job queues such as Sidekiq, Celery and BullMQ to a pinned database first: 16 to 19 with 'torc up'.
+              - The proxy's clients share connections, so tracking with REDIRECT and SELECT inside MULTI stop working.
+                CONFIG SET, ACL and BGSAVE then need 'torc cluster config' or a node's own port.
             """;
 
     @Option(names = "--yes", description = "do not ask before splitting the only shard of 'torc up'")
