@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "A supervisor must restart each node after it exits: Restart=always for systemd,",
-            "--restart always for Docker. If shards have replicas, clients see only redirects."
+            "--restart always for Docker. If shards have replicas, clients see only redirects.",
+            "Under 'torc up', each machine's clients must reconnect, unless it has a separate proxy."
         })
 final class RestartCommand extends ClusterCommand.Looking {
     private static final String SKIPPED = " was skipped (a spare of the new version takes no commands until it knows"
@@ -60,6 +61,14 @@ final class RestartCommand extends ClusterCommand.Looking {
                 wanted.add(ClusterText.node(report, name));
             }
             left.retainAll(wanted);
+        } else {
+            // A replaced machine's node stays in the topology until the managers forget it.
+            for (Node spare : report.spares()) {
+                if (report.state(spare) == NodeState.DOWN) {
+                    left.remove(spare);
+                    terminal.println(spare.address() + " is skipped, because it is down and in no shard");
+                }
+            }
         }
         int all = left.size();
         while (!left.isEmpty()) {
