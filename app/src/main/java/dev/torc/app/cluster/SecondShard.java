@@ -11,6 +11,8 @@ final class SecondShard {
             With more than one shard, keys can be used together only if they share a hash tag, as in {user:1}:cart.
               - Other transactions, scripts and multi-key commands, such as RENAME or BRPOP, get CROSSSLOT.
               - Through the proxy, MGET, MSET, DEL and EXISTS keep working, but are no longer atomic.
+              - Clients share the proxy's connections, without SELECT inside MULTI or tracking with REDIRECT.
+              - Send administrative commands, such as CONFIG SET, ACL and BGSAVE, to a node's own port.
               - Move job queues such as Sidekiq, Celery and BullMQ to a pinned database first: 16 to 19 with 'torc up'.
             """;
 
