@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 from contextlib import asynccontextmanager, contextmanager
+from functools import cache
 from pathlib import Path
 
 from .server import ROOT, die_with_parent
@@ -24,19 +25,33 @@ PATTERNS = {
     "Keyv": "product:*",
     "dogpile": "product:*",
     "Symfony": "shop:product.*",
+    "cachified": "product:*",
+    "dedupe": "shop~product:*",
+    "MediaWiki": "WANCache:shop:product:*v",
+    "cacheops": "as:*",
 }
 
-NODE_LIBRARIES = {"Node": "ioredis", "bentocache": "bentocache", "Keyv": "keyv"}
+NODE_LIBRARIES = {"Node": "ioredis"} | {name: name.lower() for name in ("bentocache", "Keyv", "cachified", "dedupe")}
 
 
+@cache
 def build(name, folder):
     """Fetches or compiles into a folder what an application needs, and returns the words that start it."""
     if name in NODE_LIBRARIES:
         for file in ("package.json", "package-lock.json"):
             shutil.copy(FOLDER / file, folder)
-        subprocess.run(["npm", "ci", "--silent", "--ignore-scripts", "--prefer-offline"], cwd=folder, check=True)
+        if not Path(folder, "node_modules").exists():
+            subprocess.run(["npm", "ci", "--silent", "--ignore-scripts", "--prefer-offline"], cwd=folder, check=True)
         return ["node", shutil.copy(FOLDER / "with_node.js", folder), NODE_LIBRARIES[name]]
-    if name in ("Spring", "@CachePut"):
+    if name == "MediaWiki":
+        # Installing the packages would start a web server.
+        subprocess.run(["apt-get", "download", "-qq", "mediawiki", "mediawiki-classes"], cwd=folder, check=True)
+        for package in Path(folder).glob("mediawiki*.deb"):
+            subprocess.run(["dpkg", "-x", package, folder], check=True)
+        return ["php", FOLDER / "with_mediawiki.php", Path(folder, "usr/share/mediawiki")]
+    if name == "@CachePut":
+        return build("Spring", folder)
+    if name == "Spring":
         jdk = subprocess.check_output(["./torc", "--jdk"], cwd=ROOT, text=True).strip()
         jars = Path(folder, "classpath")
         maven = ["./mvnw", "-B", "-q", "-f", "bench/java", "dependency:build-classpath", f"-Dmdep.outputFile={jars}"]
@@ -52,6 +67,7 @@ def build(name, folder):
         "Laravel": ["php", FOLDER / "with_laravel.php"],
         "dogpile": [DEBIANS_PYTHON, "-B", FOLDER / "with_dogpile.py"],
         "Symfony": ["php", FOLDER / "with_symfony.php"],
+        "cacheops": [DEBIANS_PYTHON, "-B", FOLDER / "with_cacheops.py"],
         "FETCH": [DEBIANS_PYTHON, "-B", FOLDER / "with_fetch.py"],
     }[name]
 
@@ -64,7 +80,9 @@ def application(words, cache_port, cores):
         try:
             port = process.stdout.readline().strip()
             if not port.isdigit():
-                raise SystemExit(f"{words[-1]} did not start. `scripts/install-programs` installs what it needs.\n{port}")
+                raise SystemExit(
+                    f"{words[-1]} did not start. `scripts/install-programs` installs what it needs.\n{port}"
+                )
             yield int(port)
         finally:
             process.terminate()

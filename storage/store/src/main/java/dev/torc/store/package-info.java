@@ -28,6 +28,7 @@
  * <pre>
  * records: the bytes of an entry
  *   shared  Record Extension
+ *   own     ProvisionalMark
  *
  * index: finds the record of a key
  *   shared  Index Directory Segment SegmentList IndexCheck IndexLayout
@@ -42,7 +43,7 @@
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
  *   shared  LargeCollections LargeCollectionWriter PackedValue
- *   own     EntryMoves RecordSpace OpaqueView ValueLookup ValueOffloadedException MaxmemoryException
+ *   own     EntryMoves RecordSpace OpaqueView ValueLookup ValueOffloadedException
  *   uses    records index keyspace expiry maxmemory ssd compression tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching

@@ -6,72 +6,124 @@ import dev.torc.peers.Nightly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of a rule without options, for generated applications. Each also runs on an unshielded key. */
+/**
+ * The contract of a rule without options, for generated client programs. No bound is read from the shield.
+ *
+ * <p><b>Cost.</b> Each ordinary round of loads pays for at most two forced ones, a drop and a verification. A
+ * {@link Ledger} checks that for every key at every miss. A fixed sample of usual applications must also load at most
+ * three times as often as without a rule. That ratio is no invariant, since a forced round may have more readers than
+ * the round that paid for it.
+ *
+ * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and
+ * stores it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot
+ * value is then served while one reader verifies it, for at most 1.5 L + 10 ms. If writers send no delete, the third
+ * invariant leaves a short TTL alone, which then takes the place of W.
+ *
+ * <p>The manual exempts three kinds of stale values, which count only towards the stale reads. Verifying the first two
+ * would break the first invariant, because a loader alone can send the same commands.
+ *
+ * <ul>
+ *   <li>A writer's SET has overtaken a load that the shield caused.
+ *   <li>The loaders delete their own key, and have used up the two rounds of the last evident writer's delete.
+ *   <li>The load has outlasted the window.
+ * </ul>
+ */
 class ContractTest {
-    private static final int QUICK_SEEDS = 6;
-    private static final int SEEDS = Integer.getInteger("torc.seeds", 150);
-    private static final int RUN_MS = 40_000;
+    static final int WINDOW_MS = 2_000;
+
+    private static final int SHORT_TTL_MS = 30_000;
+    private static final int SEEDS = Integer.getInteger("torc.seeds", 2_000);
+    private static final int QUICK_SEEDS = 60;
+    private static final int USUAL_SEEDS = 150;
+    private static final int QUICK_USUAL_SEEDS = 6;
 
     /** The time in which the next reader of a hot key arrives to refresh it. */
     private static final int SLACK_MS = 30;
 
+    private final List<String> breaches = new ArrayList<>();
+    private int savedStaleReads;
+
     @Test
     void costAndStalenessAreBounded() {
-        check(0, QUICK_SEEDS);
+        check(IntStream.range(0, QUICK_SEEDS), IntStream.range(0, QUICK_USUAL_SEEDS));
     }
 
     @Nightly
     @Test
     void theyAreBoundedForManyMoreApplications() {
-        check(QUICK_SEEDS, SEEDS);
+        check(IntStream.range(QUICK_SEEDS, SEEDS), IntStream.range(QUICK_USUAL_SEEDS, USUAL_SEEDS));
     }
 
-    private static void check(int firstSeed, int endSeed) {
-        List<String> breaches = new ArrayList<>();
-        int plainStaleReads = 0;
-        int shieldedStaleReads = 0;
-        for (int seed = firstSeed; seed < endSeed; seed++) {
-            Behaviour behaviour = Behaviour.generate(new SplittableRandom(seed));
-            try (ShieldedServer server = new ShieldedServer("p:*")) {
-                SimulatedApplication plain = new SimulatedApplication(server, "q:1", behaviour, seed);
-                SimulatedApplication shielded = new SimulatedApplication(server, "p:1", behaviour, seed);
-                int windowMs = run(server, plain, shielded);
-                String outcome = "seed %d: %d loads for %d, %d stale reads for %d, up to %d ms in a window of %d: %s"
-                        .formatted(
-                                seed,
-                                shielded.loads,
-                                plain.loads,
-                                shielded.staleReads,
-                                plain.staleReads,
-                                shielded.stalestMs,
-                                windowMs,
-                                behaviour);
-                System.out.println(outcome);
-                if (shielded.loads > 3 * plain.loads
-                        || shielded.stalestMs > windowMs + behaviour.longestLoadMs() + SLACK_MS
-                        || shielded.contradictions > 0) {
-                    breaches.add(outcome);
-                }
-                plainStaleReads += plain.staleReads;
-                shieldedStaleReads += shielded.staleReads;
+    private void check(IntStream arbitrarySeeds, IntStream usualSeeds) {
+        arbitrarySeeds.forEach(this::checkArbitraryProgram);
+        usualSeeds.forEach(this::checkUsualApplication);
+        assertThat(breaches).isEmpty();
+        assertThat(savedStaleReads).isPositive();
+    }
+
+    /** Runs three keys for two minutes. */
+    private void checkArbitraryProgram(int seed) {
+        Behaviour behaviour = Behaviour.arbitrary(new SplittableRandom(seed));
+        try (ShieldedServer server = new ShieldedServer("p:*")) {
+            List<SimulatedApplication> keys = IntStream.range(0, 3)
+                    .mapToObj(i -> new SimulatedApplication(server, "p:" + i, behaviour, seed * 3L + i))
+                    .toList();
+            run(server, keys, 120_000);
+            int loadMs = keys.stream().mapToInt(key -> key.longestLoadMs).max().orElseThrow();
+            int boundMs = behaviour.lagMs() + loadMs + lifeMs(behaviour, loadMs) + loadMs * 3 / 2 + 10;
+            for (int i = 0; i < keys.size(); i++) {
+                checkKey("seed " + seed + ", p:" + i + ", " + behaviour, keys.get(i), boundMs);
             }
         }
-        assertThat(breaches).isEmpty();
-        assertThat(shieldedStaleReads).isLessThan(plainStaleReads);
     }
 
-    /** Returns the longest window that the rule has had. */
-    private static int run(ShieldedServer server, SimulatedApplication plain, SimulatedApplication shielded) {
-        Shield shield = Shield.of(server.commands.server());
-        int windowMs = 0;
-        for (int ms = 0; ms < RUN_MS; ms++) {
-            plain.step();
-            shielded.step();
-            server.advance(1);
-            windowMs = Math.max(windowMs, shield.longestWindowMs());
+    /** These loads end within the window of their change, so only one load adds to the staleness. */
+    private void checkUsualApplication(int seed) {
+        Behaviour behaviour = Behaviour.usual(new SplittableRandom(seed));
+        try (ShieldedServer server = new ShieldedServer("p:*")) {
+            SimulatedApplication plain = new SimulatedApplication(server, "q:1", behaviour, seed);
+            SimulatedApplication shielded = new SimulatedApplication(server, "p:1", behaviour, seed);
+            run(server, List.of(plain, shielded), 40_000);
+            String name = "usual seed " + seed + ", " + behaviour;
+            int loadMs = behaviour.longestQueryMs();
+            checkKey(name, shielded, lifeMs(behaviour, loadMs) + loadMs + SLACK_MS);
+            checkAtMost(name, "loads", shielded.loads, 3 * plain.loads);
+            savedStaleReads += plain.staleReads - shielded.staleReads;
         }
-        return windowMs;
+    }
+
+    /** Returns W, or the TTL that takes its place. */
+    private static int lifeMs(Behaviour behaviour, int loadMs) {
+        boolean isLeftAlone = behaviour.writesThrough() && behaviour.ttlMs() <= SHORT_TTL_MS;
+        return isLeftAlone ? behaviour.ttlMs() : Math.max(WINDOW_MS, 2 * loadMs);
+    }
+
+    private void checkKey(String name, SimulatedApplication key, int staleMsMax) {
+        checkAtMost(name, "unpaid rounds", key.ledger.debt, 0);
+        checkAtMost(name, "ms stale", key.stalestMs, staleMsMax);
+        checkAtMost(name, "contradictions", key.contradictions, 0);
+    }
+
+    private void checkAtMost(String name, String unit, int found, int bound) {
+        if (found > bound) {
+            breaches.add("%d %s, at most %d allowed: %s".formatted(found, unit, bound, name));
+        }
+    }
+
+    private static void run(ShieldedServer server, List<SimulatedApplication> keys, int runMs) {
+        for (int nowMs = 0; nowMs < runMs; ) {
+            int nextMs = runMs;
+            for (SimulatedApplication key : keys) {
+                if (key.nextMs == nowMs) {
+                    key.step(nowMs);
+                }
+                nextMs = Math.min(nextMs, key.nextMs);
+            }
+            server.commands.advance(nextMs - nowMs);
+            nowMs = nextMs;
+        }
     }
 }

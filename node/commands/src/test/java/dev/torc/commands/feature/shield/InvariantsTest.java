@@ -1,0 +1,326 @@
+package dev.torc.commands.feature.shield;
+
+import static dev.torc.commands.feature.shield.ShieldedServer.MISS;
+import static dev.torc.commands.feature.shield.ShieldedServer.WAITS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.shield.ShieldedServer.Connection;
+import dev.torc.store.FormatLevel;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The five invariants of the package's Javadoc, mostly with the commands that real libraries send. */
+class InvariantsTest {
+    private final ShieldedServer server = new ShieldedServer("p:* {p}:*");
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    /**
+     * The first is cachified: two readers miss together, and their values contain timestamps. A load's own deletes use
+     * up the key's initial credit of four rounds.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "B get p:1; 20; A set p:1 a# ex 600; B set p:1 b# ex 600, 2",
+        "20; B set p:1 a#; A set p:1 b#, 3",
+        "20; A set p:1 a#; A set p:1 b#; 300; A set p:1 c#, 3",
+        "20; A del p:1; A set p:1 a#, 5",
+        "20; A set p:1 a#; A del p:1; A set p:1 b#, 5",
+        "20; A set p:1 a#; A del p:1; A get p:1; A set p:1 b#, 5",
+        "20; A set p:1 a#; 900; A del p:1; A set p:1 b#, 5",
+        "5000; A del p:1; 5000; A set p:1 a#, 5",
+        "20; A set p:1 a#; A set p:1 b#; R torc missed p:1; A set p:1 c#; A set p:1 d#, 3",
+        "20; B del p:1; A set p:1 a#, 5"
+    })
+    void aLoadThatTheShieldCausedJustifiesNoOther(String load, int roundsMax) {
+        int rounds = 0;
+        for (int read = 0; read < 100; read++) {
+            if (server.run("700; A get p:1").equals(MISS)) {
+                server.run(load.replace("#", Integer.toString(rounds++)));
+            }
+        }
+        assertThat(rounds).isBetween(1, roundsMax);
+    }
+
+    @Test
+    void aForgottenKeyIsStillVerifiedOnlyOnce() {
+        String stampede = "A get {p}:1; B get {p}:1; B set {p}:1 a; A set {p}:1 b; 3000";
+        server.run(stampede);
+        for (int i = 0; i < 20_000; i++) {
+            server.commands.run("get", "{p}:x" + i);
+        }
+        assertThat(server.run(stampede + "; C get {p}:1")).isEqualTo("b");
+    }
+
+    @Test
+    void aDeleteDuringTheVerificationStillCounts() {
+        server.run("A get p:1; A del p:1; A set p:1 v; A get p:1; A set p:1 v; 3000");
+        assertThat(server.run("A get p:1; A del p:1; A set p:1 old; 3000; A get p:1"))
+                .isEqualTo(MISS);
+    }
+
+    /** A writer whose period is just over the window meets every verification. */
+    @ParameterizedTest
+    @ValueSource(strings = {"10; B del p:1; 10; A set p:1 old", "20; A set p:1 v; B del p:1"})
+    void aWriterInStepWithTheVerificationsIsTrusted(String verification) {
+        server.run("B del p:1; A get p:1; 20; A set p:1 v");
+        for (int i = 0; i < 18; i++) {
+            assertThat(server.run("2100; A get p:1")).as("change %d", i).isEqualTo(MISS);
+            if (server.run(verification + "; A get p:1").equals(MISS)) {
+                server.run("20; A set p:1 old");
+            }
+        }
+    }
+
+    /** The limit is the trust of 16 invalidations, and a credit of four. */
+    @Test
+    void misplacedTrustRunsOut() {
+        server.run("B del p:1; A get p:1; 20; A set p:1 v");
+        aLoadThatTheShieldCausedJustifiesNoOther("20; A del p:1; A set p:1 a#", 20);
+    }
+
+    /** The writer may use the loader's connection of a pool, or do nothing because it finds no value. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "B set p:1 new; 20; A set p:1 old",
+                "A set p:1 new; 20; B set p:1 old; 2001",
+                "B exists p:1; 20; A set p:1 old; 2001",
+                "B set p:1 new xx; 20; A set p:1 old; 2001",
+                "B memcached p:1 replace_p:1_0_0_1 n; 20; A set p:1 old; 2001"
+            })
+    void aVerificationDoesNotUndoAWritersSet(String race) {
+        loadWhileOthersWait(1, "v");
+        assertThat(server.run("5000; A get p:1; " + race + "; C get p:1")).isEqualTo(MISS);
+    }
+
+    /** bentocache reads twice per load. Slow loads of other keys make its reload look like the overtaken one's twin. */
+    @ParameterizedTest
+    @ValueSource(strings = {"A get p:1; 150; A get p:1", "A get p:1; A get p:1; A get p:1; A get p:1"})
+    void oneDeleteCostsOneDrop(String misses) {
+        server.run("A get p:0; 500; A set p:0 v; " + misses + "; 20; B del p:1; 30; A set p:1 old");
+        assertThat(server.run("A get p:1; 50; A set p:1 new; A get p:1")).isEqualTo("new");
+    }
+
+    @Test
+    void aSetThatAFailoverDelaysBeyondTheWindowIsVerified() {
+        server.run("A get p:1; B del p:1; 5000; A get p:2; B del p:2");
+        server.rules(""); // keeps only the notes, like a replica
+        server.rules("p:*");
+        Shield.of(server.commands.server()).takeovers().addAll();
+        assertThat(server.run("100; A mset p:1 old p:3 v; 2000; A mget p:1 p:3"))
+                .isEqualTo("*2 nil v");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A get p:1; B get p:1; 1000; A set p:1 a; B set p:1 v",
+                "A get p:0; 1000; A set p:0 v; B del p:1; B set p:1 v"
+            })
+    void oneReaderVerifiesAnyValueWhileTheOthersHit(String store) {
+        server.run(store);
+        assertThat(Stream.generate(() -> server.run("10; A get p:1")).limit(201).anyMatch(MISS::equals))
+                .isTrue();
+        assertThat(Stream.generate(() -> server.run("10; B get p:1")).limit(100))
+                .containsOnly("v");
+    }
+
+    /** A verification might read a lagging database replica. */
+    @ParameterizedTest
+    @CsvSource({"A, A, last", "A, B, last", "B, A, nil"})
+    void aGuessLeavesAWriteAfterAFinishedLoadAlone(String first, String second, String kept) {
+        server.run("A get p:1; 50; " + first + " set p:1 first; 300; " + second + " set p:1 last");
+        assertThat(server.run("5000; C get p:1")).isEqualTo(kept);
+    }
+
+    /** Each of the two keys has a credit of four rounds. */
+    @Test
+    void keysThatOneLoadReplacesDoNotPayForEachOther() {
+        int loads = 0;
+        for (int read = 0; read < 1_000; read++) {
+            if (server.run("100; A get p:1").equals(MISS)
+                    || server.run("A get p:2").equals(MISS)) {
+                server.run("50; A del p:1 p:2; A mset p:1 head p:2 body");
+                loads++;
+            }
+        }
+        assertThat(loads).isBetween(1, 9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 1_000})
+    void aCrowdThatComesAfterTheLoadKeepsHittingDuringItsVerification(int loadMs) {
+        server.run("B del p:1; A get p:1; " + loadMs + "; A set p:1 v");
+        assertThat(server.run((2_001 - loadMs) + "; A get p:1")).isEqualTo(MISS);
+        assertThat(server.run(loadMs + "; B get p:1")).isEqualTo("v");
+        assertThat(server.run(loadMs + "; B strlen p:1")).as("if no SET comes").isEqualTo(":0");
+    }
+
+    @Test
+    void aBurstOfOutliersAmongManyLoadsDoesNotWidenTheWindow() {
+        IntStream.range(0, 8).forEach(i -> server.run("A get p:slow" + i));
+        IntStream.range(0, 1_000).forEach(i -> server.run("B get p:" + i + "; 10; B set p:" + i + " v"));
+        IntStream.range(0, 8).forEach(i -> server.run("A set p:slow" + i + " v"));
+        assertThat(server.run("A shield list")).endsWith("window-ms :2000");
+    }
+
+    /** async-cache-dedupe refreshes a value whose TTL is low. */
+    @ParameterizedTest
+    @CsvSource({
+        "set p:1 v ex 600; A ttl p:1, :600",
+        "set p:1 v; A ttl p:1, :-1",
+        "set p:1 v ex 600 fresh 60000; A ttl p:1, :600",
+        "set p:1 v ex 600; A getex p:1 persist; A ttl p:1, :-1",
+        "set p:1 v; A persist p:1, :0",
+        "set p:1 v; A expire p:1 60 nx; A ttl p:1, :60",
+        "set p:1 v ex 600; A expire p:1 60 gt, :0",
+        "set p:1 v ex 600; A persist p:1; A ttl p:1, :-1",
+        "set p:1 v ex 600; A pexpire p:1 50; A pttl p:1, :50",
+        "set p:1 v ex 600; A set p:1 w keepttl; A ttl p:1, :600",
+        "set p:1 v ex 600; A msetex 1 p:1 w keepttl; A ttl p:1, :600",
+        "set p:1 1 ex 600; A incr p:1; A append p:1 0; A tag p:1 t; A ttl p:1, :600",
+        "set p:1 v ex 600; A copy p:1 p:2; A ttl p:2, :600",
+        "json.set p:1 $ 1 ex 600; A json.set p:1 $ 2; A ttl p:1, :600",
+        "memcached p:1 set_p:1_7_600_1 v; A memcached p:1 mg_p:1_t_f, HD t600 f7"
+    })
+    void clientsSeeTheTtlThatTheySet(String steps, String reply) {
+        assertThat(server.run("B del p:1; A get p:1; A " + steps)).isEqualTo(reply);
+        assertThat(server.run("2001; A exists p:1")).isEqualTo(":0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no-touch on", "capa proxy-reads-exact"})
+    void aToolThatCopiesKeysSeesTheDeadline(String option) {
+        assertThat(server.run("B del p:1; A set p:1 v; T client " + option + "; T pttl p:1"))
+                .isEqualTo(":2000");
+    }
+
+    @Test
+    void besideAnOlderServerTheDeadlineIsAPlainTtl() {
+        OlderServers.of(server.commands.server())
+                .replicas(new FormatLimit(FormatLevel.PROVISIONAL_MARKS - 1, "replica old"));
+        assertThat(server.run("B del p:1; A get p:1; A set p:1 v ex 600; A persist p:1; A pttl p:1"))
+                .isEqualTo(":2000");
+        assertThat(server.run("2001; A get p:1; A set p:1 v ex 600; A ttl p:1")).isEqualTo(":600");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A set # v", "A memcached # set_#_7_0_1 v"})
+    void aDumpHasNoMark(String store) {
+        String steps = "B del #; " + store + "; A dump #";
+        assertThat(server.run(steps.replace("#", "p:1"))).isEqualTo(server.run(steps.replace("#", "q:1")));
+        assertThat(server.run("2001; A exists p:1")).isEqualTo(":0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"del p:1", "invalidate match p:*", "invalidate tag t", "flushdb"})
+    void everyIndependentInvalidationPaysForAVerification(String invalidation) {
+        for (int i = 0; i < 20; i++) {
+            assertThat(server.run(
+                            "B " + invalidation + "; 100; A get p:1; 20; A set p:1 old tags 1 t; 5000; A strlen p:1"))
+                    .isEqualTo(":0");
+        }
+    }
+
+    @Test
+    void anInvalidationOfOtherKeysCostsNothing() {
+        assertThat(server.run("A get p:1; B invalidate match p:2*; 20; A set p:1 v; 5000; A get p:1"))
+                .isEqualTo("v");
+    }
+
+    @Test
+    void anOvertakenLoadThatOutlastsTheVerificationIsVerifiedToo() {
+        server.run("A get p:1; B del p:1; 2500; C get p:1; 20; C set p:1 new; 2500; C get p:1; 20; C set p:1 new");
+        assertThat(server.run("3000; A set p:1 old; 2001; C get p:1")).isEqualTo(MISS);
+    }
+
+    /** MediaWiki invalidates with a tombstone, which keeps out the values of a lagging database replica. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A set p:1 v ex 600; B set p:1 purged ex 11",
+                "B set p:1 v ex 600; A set p:1 purged ex 11",
+                "A set p:1 v ex 600; B set p:1 purged; B expire p:1 11",
+                "A set p:1 v ex 600; C set p:1 w ex 600; B set p:1 purged ex 11"
+            })
+    void aGuessLeavesATombstoneAlone(String steps) {
+        server.run("A get p:1; 20; " + steps);
+        for (int ms = 0; ms < 10_000; ms += 50) {
+            assertThat(server.run("50; A set p:1 old nx ex 600; A get p:1")).isEqualTo("purged");
+        }
+    }
+
+    private void loadWhileOthersWait(int readers, String value) {
+        assertThat(server.run("A get p:1")).isEqualTo(MISS);
+        List<Connection> crowd = Stream.generate(server::connect).limit(readers).toList();
+        crowd.forEach(reader -> assertThat(reader.send("get p:1")).isEqualTo(WAITS));
+        server.run("20; A set p:1 " + value + " ex 600");
+        assertThat(crowd).extracting(Connection::reply).containsOnly(value);
+    }
+
+    /** cacheops deletes only keys that it has stored, so a change during the first load sends no DEL. */
+    @Test
+    void aLoadThatOthersWaitedForIsVerifiedOnce() {
+        loadWhileOthersWait(1, "old");
+        server.run("2001");
+        loadWhileOthersWait(1, "new");
+        assertThat(server.run("60000; A get p:1")).isEqualTo("new");
+    }
+
+    @Test
+    void savedLoadsPayForAnEarlyReloadAfterAChange() {
+        server.run("B del p:1");
+        loadWhileOthersWait(10, "old");
+        assertThat(server.run("10; A get p:1")).isEqualTo(MISS);
+        assertThat(server.run("B get p:1")).isEqualTo("old");
+        assertThat(server.run("20; A set p:1 new; 1000; A get p:1")).isEqualTo("new");
+    }
+
+    @Test
+    void aFewOutliersDoNotWidenTheWindow() {
+        for (int i = 2; i < 6; i++) {
+            server.run("A get p:" + i + "; 25000; A set p:" + i + " v");
+        }
+        assertThat(server.run("B del p:1; A get p:1; A set p:1 old; 2001; A get p:1"))
+                .isEqualTo(MISS);
+    }
+
+    @Test
+    void theWindowGrowsWithSlowLoadsAndShrinksWithTime() {
+        for (int i = 0; i < 8; i++) {
+            server.run("A get p:" + i + "; 2500; A set p:" + i + " v");
+        }
+        assertThat(server.run("A shield list")).contains("window-ms :5000");
+        assertThat(server.run("60000; B del p:1; A get p:1; A set p:1 old; 2001; A get p:1"))
+                .isEqualTo(MISS);
+    }
+
+    @Test
+    void aSlowLoadThatBeganInTheWindowIsVerified() {
+        assertThat(server.run("B del p:1; A get p:1; 5000; A set p:1 old; 2001; A get p:1"))
+                .isEqualTo(MISS);
+        assertThat(server.run("5000; A set p:1 new; 60000; A get p:1")).isEqualTo("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json.set", "json.merge"})
+    void aLateDocumentDoesNotReplaceANewOne(String store) {
+        server.rules("p:* within 2000");
+        server.run("A json.get p:1; B del p:1" + "; C json.get p:1; C json.set p:1 $ {\"v\":2}".repeat(2));
+        assertThat(server.run("C json.get p:1 .v")).isEqualTo("2");
+        assertThat(server.run("A " + store + " p:1 $ {\"v\":1}; C json.get p:1"))
+                .isEqualTo(MISS);
+    }
+}
