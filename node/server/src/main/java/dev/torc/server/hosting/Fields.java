@@ -3,7 +3,6 @@ package dev.torc.server.hosting;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Objects;
 
 /** Encodes the fields of a frame: numbers in 8 bytes, flags in one, and Latin-1 text after its length. */
@@ -42,7 +41,9 @@ final class Fields {
     }
 
     byte[] bytes() {
-        return Arrays.copyOf(bytes.array(), bytes.position());
+        byte[] copy = new byte[bytes.position()];
+        bytes.get(0, copy);
+        return copy;
     }
 
     static int integer(ByteBuffer from) {
