@@ -8,9 +8,13 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.topology.Health;
 import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
+import dev.torc.topology.Pulse;
+import dev.torc.topology.ShardControl.Upstream;
+import dev.torc.topology.SlotTransfers.Progress;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -83,18 +87,35 @@ class StartAndRestartTest {
         try (FakeServer first = new FakeServer();
                 FakeServer second = new FakeServer()) {
             Topology spares = Topology.EMPTY.withNodes(List.of(spare("a", first), spare("b", second)));
-            RestartCommand restart = new RestartCommand();
-            StringWriter out = new StringWriter();
-            new CommandLine(restart).setOut(new PrintWriter(out));
 
-            assertThat(restart.run(
-                            observer,
-                            new ClusterReport(
-                                    spares, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, null, Lineage.NONE)))
-                    .isZero();
-
-            assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.contains(" was skipped "));
+            assertThat(restart(spares, Map.of("a", pulseOfSpare("a"), "b", pulseOfSpare("b"))))
+                    .hasSize(2)
+                    .allMatch(line -> line.contains(" was skipped "));
         }
+    }
+
+    @Test
+    void aRestartLeavesOutASpareThatIsDown() throws IOException {
+        try (FakeServer successor = new FakeServer()) {
+            Node dead = spare("a", successor);
+
+            assertThat(restart(Topology.EMPTY.withNodes(List.of(dead)), Map.of()))
+                    .containsExactly(dead.address() + " is skipped, because it is down and in no shard");
+        }
+    }
+
+    private static Pulse pulseOfSpare(String id) {
+        return new Pulse(id + ".1", 0, 0, 0, true, Upstream.HEARD, "", Progress.NONE, Health.GOOD);
+    }
+
+    private static List<String> restart(Topology topology, Map<String, Pulse> pulses) throws IOException {
+        RestartCommand restart = new RestartCommand();
+        StringWriter out = new StringWriter();
+        new CommandLine(restart).setOut(new PrintWriter(out));
+        ClusterReport report =
+                new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null, Lineage.NONE);
+        assertThat(restart.run(observer, report)).isZero();
+        return out.toString().lines().toList();
     }
 
     @Test

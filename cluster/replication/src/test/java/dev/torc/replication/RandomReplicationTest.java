@@ -51,7 +51,8 @@ class RandomReplicationTest {
     private void run(Random random, Path home) throws Exception {
         String journal = random.nextBoolean() ? "appendonly yes" : "appendonly no";
         for (int i = 0; i < NODES; i++) {
-            nodes.add(new Node(home, "node" + i, journal, RandomWrites.SMALL_BACKLOG));
+            String compression = i == 1 ? "compression forced" : "compression no";
+            nodes.add(new Node(home, "node" + i, journal, compression, RandomWrites.SMALL_BACKLOG));
         }
         primary = 0;
         followPrimary();
