@@ -20,6 +20,8 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Large
 class FollowTest {
@@ -448,5 +450,24 @@ class FollowTest {
 
         awaitTrue(old::isLinked);
         assertThat(next.ask("incr a")).isEqualTo(":2");
+    }
+
+    /** The primary's only epoch then begins exactly where the full sync ends. */
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "yes"})
+    void aReplicaResyncsWithAPrimaryThatIsIdleAfterAReload(String appendOnly) throws IOException {
+        try (Node primary = new Node(directory, "primary", "appendonly " + appendOnly);
+                Node replica = new Node(directory, "replica", "appendonly " + appendOnly)) {
+            replica.follow(primary);
+            awaitTrue(replica::isLinked);
+            primary.ask("set a 1");
+
+            assertThat(primary.ask("debug reload")).isEqualTo("+OK");
+            awaitTrue(() -> !primary.info("sync_full").equals("1") && replica.isLinked());
+            primary.ask("set a 2");
+
+            awaitTrue(() -> replica.ask("get a").equals("2"));
+            assertThat(primary.info("sync_full")).isEqualTo("2");
+        }
     }
 }

@@ -134,7 +134,9 @@ public final class ReplicaAppender {
      */
     public void epochs(EpochTable primarys) throws BadFrameException {
         EpochTable mine = journal.epochs();
-        if (end > 0 && EpochTable.commonPosition(mine, end, primarys, Long.MAX_VALUE) != end) {
+        // After a full sync that ends where the primary's first epoch begins, this log has no history to contradict.
+        boolean hasHistory = end > 0 && !mine.entries().isEmpty();
+        if (hasHistory && EpochTable.commonPosition(mine, end, primarys, Long.MAX_VALUE) != end) {
             throw new BadFrameException(
                     "epochs " + primarys + " (expected: a log that goes on from " + mine + " at position " + end + ")");
         }
