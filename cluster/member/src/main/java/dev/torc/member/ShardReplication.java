@@ -202,6 +202,11 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
+    public long stalledNanos() {
+        return replication.stalledNs();
+    }
+
+    @Override
     public long epoch() {
         return stored != null && health().isLoading() ? stored.epoch().number() : replication.epoch();
     }

@@ -90,6 +90,10 @@ public final class ClusterRole {
     /** Completes when all commands have ended that began before the hold of writes; null until somebody asks. */
     private volatile @Nullable CompletableFuture<?> commandsEnded;
 
+    // Only the caller of stalledNs uses these.
+    private CompletableFuture<?> loopProbe = CompletableFuture.completedFuture(true);
+    private long loopProbeNs;
+
     /**
      * @param lacksReplicas whether writes would be refused because no replica can acknowledge them
      * @param progress checks whether replies can be sent
@@ -450,5 +454,15 @@ public final class ClusterRole {
     /** Returns the replicas that follow now. */
     public List<ConnectedReplica> connectedReplicas() {
         return connectedReplicas.all();
+    }
+
+    /** Returns the age of the event loops' unanswered probe. If there is none, it sends one and returns 0. */
+    public long stalledNs() {
+        long nowNs = server.nanoTime();
+        if (loopProbe.isDone()) {
+            loopProbe = torc.loopsHaveTurned();
+            loopProbeNs = nowNs;
+        }
+        return nowNs - loopProbeNs;
     }
 }

@@ -357,4 +357,22 @@ class ClusterRoleTest {
             throw new UncheckedIOException(e);
         }
     }
+
+    @Test
+    void aLoopThatWaitsOutsideAScriptCountsAsStalled() throws IOException {
+        InCluster cluster = new InCluster();
+        try (Node node = new Node(directory, "node", cluster);
+                TestClient client = node.connect()) {
+            ClusterRole role = Objects.requireNonNull(cluster.role);
+            CompletableFuture<String> release = new CompletableFuture<>();
+            node.server().state().settings().replication.priority.onChange(release::join);
+            try {
+                client.send("config set replica-priority 5\r\n");
+                FollowTest.awaitTrue(() -> role.stalledNs() > TimeUnit.MILLISECONDS.toNanos(200));
+            } finally {
+                release.complete("refused");
+            }
+            FollowTest.awaitTrue(() -> role.stalledNs() == 0);
+        }
+    }
 }

@@ -111,6 +111,12 @@ public interface ShardControl {
      */
     long scriptNanos();
 
+    /**
+     * Probes the event loops, and returns for how long the slowest has not responded. The time counts from the first of
+     * a series of calls, so that nothing is probed while replicas keep up.
+     */
+    long stalledNanos();
+
     /** Returns the epoch of the last frame in this node's journal, or 0 if it has no data or only part of a copy. */
     long epoch();
 

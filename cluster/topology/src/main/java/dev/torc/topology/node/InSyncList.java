@@ -81,11 +81,16 @@ final class InSyncList {
     }
 
     /**
-     * Keeps the replicas that lag only because a script has stalled their links for this long. Replies wait instead, so
-     * the shard still has a successor if the script never ends.
+     * Keeps the replicas that lag only because an event loop has stalled their links for this long. Replies wait
+     * instead, so the shard still has a successor if the stall never ends.
      */
-    void excuse(long scriptNanos) {
-        excusedNanos = scriptNanos;
+    void excuse(long stalledNanos) {
+        excusedNanos = stalledNanos;
+    }
+
+    /** Whether a listed replica is on its way to being removed. */
+    boolean isAnyLagging(long now) {
+        return listed.stream().anyMatch(process -> now - caughtUp.getOrDefault(process, beganNanos) > maxLagNanos / 4);
     }
 
     /**

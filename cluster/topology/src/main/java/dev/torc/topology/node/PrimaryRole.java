@@ -131,7 +131,9 @@ final class PrimaryRole implements Role {
         candidates.observe(node.replicasOf(shard), leads ? control.promises() : Map.of(), nowNanos);
         confirmedOffset = node.transfers().confirmedOffset();
         inSync.want(node.acks());
-        inSync.excuse(control.scriptNanos());
+        // The limit lets the other loops continue if managers never notice the stalled one.
+        long stalledNanos = inSync.isAnyLagging(nowNanos) ? Math.min(control.stalledNanos(), timing.busyNanos()) : 0;
+        inSync.excuse(Math.max(control.scriptNanos(), stalledNanos));
         inSync.observe(
                 connectedReplicas,
                 process -> InSyncList.isEligible(process, shard, inSync.listed(), node.topology()),

@@ -18,6 +18,7 @@ import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -699,6 +700,19 @@ class FailoverTest {
             world.run(3 * SECOND);
             world.running(primary).service.stall();
             world.run(SECOND);
+            awaitWrite(world, 8 * SECOND);
+        });
+    }
+
+    @Test
+    void aPrimaryWhoseLoopHangsBeforeSendingAWriteKeepsItsSuccessors() {
+        play(0, 2, (world, primary) -> {
+            SimulatedNode node = world.running(primary);
+            node.service.stall();
+            node.replication.append(new Entry.Put(Map.of()));
+            world.run(2 * SECOND);
+
+            assertThat(world.invariants.lease("shard-1").inSync()).hasSize(2);
             awaitWrite(world, 8 * SECOND);
         });
     }

@@ -70,6 +70,7 @@ final class Replication implements ShardControl {
     private boolean held;
     private boolean diskIsFull;
     private long scriptStartNanos;
+    private long probeNanos;
     private boolean hasAbandonedFullSync;
     private boolean repliesStall;
     private final long loadNanos;
@@ -471,5 +472,14 @@ final class Replication implements ShardControl {
     @Override
     public long scriptNanos() {
         return scriptStartNanos == 0 ? 0 : node.nanos() - scriptStartNanos;
+    }
+
+    @Override
+    public long stalledNanos() {
+        if (probeNanos == 0) {
+            probeNanos = node.nanos();
+            node.service.execute(() -> probeNanos = 0);
+        }
+        return probeNanos == 0 ? 0 : node.nanos() - probeNanos;
     }
 }
