@@ -1,5 +1,6 @@
 package dev.torc.member;
 
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -37,6 +38,7 @@ final class ShardReplication implements ShardControl {
     private final Supplier<Health> health;
     private final RunningScripts scripts;
     private final HostedSessions sessions;
+private final LocalReads localReads;
     private final @Nullable JournalEnd stored;
 
     /**
@@ -54,7 +56,8 @@ final class ShardReplication implements ShardControl {
         this.health = health;
         this.scripts = RunningScripts.of(server);
         this.sessions = HostedSessions.of(server);
-        this.stored = stored;
+        this.localReads = LocalReads.of(server);
+this.stored = stored;
         this.clocks = clocks;
         this.encrypted = encrypted;
     }
@@ -146,7 +149,29 @@ final class ShardReplication implements ShardControl {
     @Override
     public @Nullable Watermark watermark() {
         ReplicaWatermarks.Watermark newest = replication.watermark();
-        return newest == null ? null : new Watermark(fromServer(newest.asOfNs()), newest.topologyEpoch());
+        return newest == null ? null : new Watermark(fromServer(newest.asOfNs()), newest.topologyEpoch(), newest.leaseNs());
+    }
+
+    @Override
+    public boolean wantsReadLeases() {
+        return localReads.isWanted();
+    }
+
+    @Override
+    public boolean expectsReadLeases() {
+        return localReads.isOn();
+    }
+
+    @Override
+    public void grantReadLeases(ReadGrants grants) {
+        Map<String, Long> untilNs = new HashMap<>(grants.untilNanos());
+        untilNs.replaceAll((_, until) -> clocks.toServer(until));
+        replication.grantReadLeases(grants.areInUse(), grants.areInherited(), untilNs);
+    }
+
+    @Override
+    public void holdReadLease(Watermark watermark, long deadlineNanos, long wallMillis) {
+        localReads.hold(clocks.toServer(watermark.asOfNanos()), watermark.topologyEpoch(), clocks.toServer(deadlineNanos), wallMillis);
     }
 
     @Override

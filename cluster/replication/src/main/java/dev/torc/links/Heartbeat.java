@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * 40   8  epoch of the primary's topology
  * 48   8  number of changes of the cluster's users and functions that the primary knows
  * 56   8  1 if the primary asks for a promise, else 0
+ *         only while read leases are in use, from format level 6 on:
+ * 64   8  nanoseconds from the watermark for which the replica holds a read lease
  * </pre>
  */
 public record Heartbeat(
@@ -26,6 +28,7 @@ public record Heartbeat(
         @Nullable Reads reads) {
     private static final int BYTES = 32;
     private static final int BYTES_WITH_READS = 64;
+private static final int BYTES_WITH_LEASE = 72;
 
     /**
      * What primary and replica need to answer reads in a cluster.
@@ -34,9 +37,19 @@ public record Heartbeat(
      *     position; {@link #NO_TIME} if the primary cannot tell
      * @param definitions how many changes of the cluster's users and functions the primary knows
      * @param asksForPromise whether the replica shall promise not to lead for a while
+     * @param leaseNs the length of the read lease, which may be 0; or {@link #NO_LEASES}
      */
-    public record Reads(long watermarkNs, long topologyEpoch, long definitions, boolean asksForPromise) {
+    public record Reads(long watermarkNs, long topologyEpoch, long definitions, boolean asksForPromise, long leaseNs) {
         public static final long NO_TIME = Long.MIN_VALUE;
+        public static final long NO_LEASES = -1;
+
+        public Reads(long watermarkNs, long topologyEpoch, long definitions, boolean asksForPromise) {
+            this(watermarkNs, topologyEpoch, definitions, asksForPromise, NO_LEASES);
+        }
+
+        public Reads withoutLeases() {
+            return new Reads(watermarkNs, topologyEpoch, definitions, asksForPromise);
+        }
     }
 
     public void write(Buffer to) {
@@ -49,14 +62,17 @@ public record Heartbeat(
             to.appendLong(reads.topologyEpoch);
             to.appendLong(reads.definitions);
             to.appendLong(reads.asksForPromise ? 1 : 0);
+if (reads.leaseNs != Reads.NO_LEASES) {
+to.appendLong(reads.leaseNs);
+}
         }
     }
 
     /** @throws LinkException if the bytes are not a heartbeat */
     public static Heartbeat read(long address, long length) throws LinkException {
-        if (length != BYTES && length != BYTES_WITH_READS) {
+        if (length != BYTES && length != BYTES_WITH_READS && length != BYTES_WITH_LEASE) {
             throw new LinkException(
-                    "heartbeat of " + length + " bytes (expected: " + BYTES + " or " + BYTES_WITH_READS + ")");
+                    "heartbeat of " + length + " bytes (expected: " + BYTES + ", " + BYTES_WITH_READS + " or " + BYTES_WITH_LEASE + ")");
         }
         MemoryRange body = new MemoryRange().set(address, length);
         Reads reads = length == BYTES
@@ -65,7 +81,7 @@ public record Heartbeat(
                         body.getLong(address + 32),
                         body.getLong(address + 40),
                         body.getLong(address + 48),
-                        body.getLong(address + 56) != 0);
+                        body.getLong(address + 56) != 0, length == BYTES_WITH_LEASE ? Math.max(0, body.getLong(address + 64)) : Reads.NO_LEASES);
         return new Heartbeat(
                 body.getLong(address),
                 body.getLong(address + 8),

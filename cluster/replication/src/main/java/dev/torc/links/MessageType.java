@@ -17,7 +17,11 @@ public enum MessageType {
     /** Effects on slots that move to the receiver, which is a primary itself: {@link Changes}. */
     CHANGES,
     /** The moving slots are frozen from now on. The body has 8 bytes with the number that the receiver must confirm. */
-    HOLD;
+    HOLD,
+    /** {@link CommitPosition}: what every holder of a read lease has. From format level 6 on. */
+    COMMIT,
+    /** Keys that other nodes have read, see {@link dev.torc.store.SharedUses}. From format level 6 on. */
+    USES;
 
     private static final MessageType[] ALL = values();
 

@@ -1,5 +1,6 @@
 package dev.torc.replication;
 
+import java.util.Set;
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.replication.primary.ConnectedReplicas;
@@ -10,7 +11,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides when replies to writes may be sent. {@code min-replicas-to-ack} replicas must have the write. In a cluster,
- * each process that could be promoted must have it, too, and nobody else may be primary yet. Thread-safe.
+ * each process that could be promoted must have it, too, and nobody else may be primary yet. So must each holder of a read lease. Thread-safe.
  */
 final class Acknowledgements implements ReplyGate {
     private final LongSupplier nanoTime;
@@ -27,6 +28,14 @@ final class Acknowledgements implements ReplyGate {
 
     /** Enough replicas have all writes before this position. */
     private volatile long safe;
+
+    private volatile boolean hasReadLeases;
+    private volatile List<String> leaseHolders = List.of();
+
+    /** Every replica that may hold a read lease has all writes before this position. */
+    private volatile long atLeaseHolders = Long.MAX_VALUE;
+
+    private boolean inheritsLeases;
 
     Acknowledgements(LongSupplier nanoTime, LongSupplier bootTimeMs) {
         this.nanoTime = nanoTime;
@@ -62,6 +71,58 @@ final class Acknowledgements implements ReplyGate {
     void shut() {
         shut = true;
         leased = true;
+        hasReadLeases = false;
+        leaseHolders = List.of();
+    }
+
+    /**
+     * Sets whose read leases replies wait for, before any of them is sent. Returns whether {@link #update} is due.
+     *
+     * @param areInherited whether replicas that do not follow this server may hold leases, so that nothing is safe
+     */
+    synchronized boolean awaitLeaseHolders(boolean areInUse, boolean areInherited, Set<String> holders) {
+        boolean isChanged = inheritsLeases != areInherited || holders.size() != leaseHolders.size() || !holders.containsAll(leaseHolders);
+        hasReadLeases = areInUse;
+        if (areInherited || leaseHolders.isEmpty() && !holders.isEmpty()) {
+            atLeaseHolders = -1;
+        } else if (holders.isEmpty()) {
+            atLeaseHolders = Long.MAX_VALUE;
+        }
+        inheritsLeases = areInherited;
+        leaseHolders = List.copyOf(holders);
+        return isChanged;
+    }
+
+    /** The position never falls: a new holder's lease starts behind it, and a lost link takes no writes back. */
+    private boolean updateLeaseHolders(ConnectedReplicas connectedReplicas) {
+        List<String> holders = leaseHolders;
+        if (holders.isEmpty() || inheritsLeases) {
+            return false;
+        }
+        long position = Long.MAX_VALUE;
+        for (String process : holders) {
+            position = Math.min(position, connectedReplicas.reachedBy(process, false));
+        }
+        if (position <= atLeaseHolders) {
+            return false;
+        }
+        atLeaseHolders = position;
+        return true;
+    }
+
+    /** Returns the position before which any node may show the changes, which may lie beyond the journal's end. */
+    long committed() {
+        return replicas > 0 ? Math.min(safe, atLeaseHolders) : atLeaseHolders;
+    }
+
+    @Override
+    public boolean hasReadLeases() {
+        return hasReadLeases;
+    }
+
+    @Override
+    public int readLeaseHolders() {
+        return leaseHolders.size();
     }
 
     private boolean isLeaseValid() {
@@ -74,6 +135,11 @@ final class Acknowledgements implements ReplyGate {
 
     /** Compares the replicas' positions with the conditions. Returns whether more writes are safe than before. */
     synchronized boolean update(ConnectedReplicas connectedReplicas, boolean onDisk) {
+        boolean haveHoldersMoved = updateLeaseHolders(connectedReplicas);
+        return updateRequired(connectedReplicas, onDisk) || haveHoldersMoved;
+    }
+
+    private boolean updateRequired(ConnectedReplicas connectedReplicas, boolean onDisk) {
         if (!wantReplicas()) {
             return false;
         }
@@ -112,7 +178,7 @@ final class Acknowledgements implements ReplyGate {
 
     @Override
     public boolean isOpen(long position) {
-        return (!wantReplicas() || position <= safe) && (!leased || isLeaseValid());
+        return (!wantReplicas() || position <= safe) && position <= atLeaseHolders && (!leased || isLeaseValid());
     }
 
     /**
@@ -121,16 +187,16 @@ final class Acknowledgements implements ReplyGate {
      */
     @Override
     public boolean guardsReads() {
-        return leased && replicas > 0;
+        return leased && (replicas > 0 || hasReadLeases);
     }
 
     @Override
     public boolean isSafe(long position) {
-        return position <= safe;
-    }
+        return position <= committed();
+}
 
     @Override
     public long timeoutNs() {
-        return shut ? -1 : TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        return shut ? -1 : TimeUnit.MILLISECONDS.toNanos(timeoutMs) + (hasReadLeases ? READ_LEASE_WAIT_NS : 0);
     }
 }

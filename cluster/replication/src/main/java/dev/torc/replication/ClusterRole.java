@@ -1,5 +1,7 @@
 package dev.torc.replication;
 
+import dev.torc.commands.feature.cluster.LocalReads;
+import java.util.Map;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -118,7 +120,7 @@ public final class ClusterRole {
         this.lacksReplicas = lacksReplicas;
         this.progress = progress;
         this.reads = new ReadGate(server, role);
-        connectedReplicas.sendWatermarks(reads::watermarkFor);
+        connectedReplicas.sendWatermarks(reads::watermarkFor, () -> gate.hasReadLeases() ? gate.committed() : -1);
         connectedReplicas.onAnswer(this::noticeAnswer);
         role.enforceCapacity();
         gate.shut();
@@ -162,7 +164,8 @@ public final class ClusterRole {
     }
 
     private void prepare(Order order) throws IOException {
-        log.want();
+        LocalReads.of(server).track(null);
+log.want();
         if (order.empty) {
             empty();
         }
@@ -230,6 +233,22 @@ public final class ClusterRole {
     /** Limits the reads of READONLY clients at this replica to some slots. */
     public void readAsReplica(SlotSet slots) {
         reads.watermarkSlots(slots);
+    }
+
+    /**
+     * Sets the read leases that replies wait for, and that heartbeats may give.
+     *
+     * @param areInherited whether a predecessor's leases may be valid
+     * @param untilNs the monotonic expiry of each holder's lease, by process
+     */
+    public void grantReadLeases(boolean areInUse, boolean areInherited, Map<String, Long> untilNs) {
+        boolean isChanged = gate.awaitLeaseHolders(areInUse, areInherited, untilNs.keySet());
+        reads.grant(areInUse ? untilNs : null);
+        if (isChanged) {
+            progress.run();
+            torc.persistence().replyGateMoved();
+            askReplicas();
+        }
     }
 
     /** Lets this primary's heartbeats ask the replicas for the promise not to lead for a while. */
@@ -401,7 +420,7 @@ public final class ClusterRole {
     }
 
     private void noticeAnswer() {
-        if (holds || server.nanoTime() - repliesUntilNs >= 0) {
+        if (holds || server.nanoTime() - repliesUntilNs >= 0 || gate.committed() < 0) {
             onNews.run();
         }
     }

@@ -1,5 +1,6 @@
 package dev.torc.replication;
 
+import java.util.Map;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -34,6 +35,7 @@ final class ReadGate {
 
     private volatile boolean isOver = true;
     private volatile boolean asksForPromises;
+private volatile @Nullable Map<String, Long> readLeases;
     private volatile SlotSet watermarkSlots = SlotSet.NONE;
 
     /** Whether reads have stopped for another reason than a change of primaries, or for longer. */
@@ -160,6 +162,11 @@ final class ReadGate {
 
     // ---- what a primary tells its replicas
 
+    /** Sets the monotonic expiry of each process's read lease; null while leases are not in use. */
+    void grant(@Nullable Map<String, Long> untilNs) {
+        readLeases = untilNs;
+    }
+
     void askForPromises(boolean ask) {
         asksForPromises = ask;
     }
@@ -168,12 +175,16 @@ final class ReadGate {
      * Returns the part of a heartbeat that makes a time which a replica has sent its watermark. Another shard may
      * already write to frozen slots, so a primary that has some gives no watermark.
      */
-    Heartbeat.Reads watermarkFor(long replicasNs) {
+    Heartbeat.Reads watermarkFor(String process, long replicasNs) {
+        long leaseNs = Heartbeat.Reads.NO_LEASES;
+        if (readLeases instanceof Map<String, Long> granted) {
+            leaseNs = granted.get(process) instanceof Long expiryNs ? Math.max(0, expiryNs - server.nanoTime()) : 0;
+        }
         Cluster cluster = server.cluster();
         boolean givesWatermark =
                 leads(server.wallMs()) && (cluster == null || !cluster.view().hasFrozen());
         MetadataVersion known = MetadataVersion.of(server);
         long watermarkNs = givesWatermark ? replicasNs : Heartbeat.Reads.NO_TIME;
-        return new Heartbeat.Reads(watermarkNs, known.topologyEpoch(), known.definitions(), asksForPromises);
+        return new Heartbeat.Reads(watermarkNs, known.topologyEpoch(), known.definitions(), asksForPromises, leaseNs);
     }
 }

@@ -407,9 +407,13 @@ public final class ReplicationNode implements ServerReplication {
         connectedReplicas.acknowledged(client, positions);
     }
 
-    private boolean wantAcknowledgements() {
-        return gate.wantReplicas()
-                || inSync.areAsked()
+    @Override
+public void used(Client client, long address, int length) {
+connectedReplicas.used(client, address, length);
+}
+
+private boolean wantAcknowledgements() {
+        return gate.wantReplicas() || gate.readLeaseHolders() > 0 || inSync.areAsked()
                 || postponed.any()
                 || failover.state() == Failover.State.WAITING;
     }
@@ -424,6 +428,9 @@ public final class ReplicationNode implements ServerReplication {
         boolean wereAsked = inSync.areAsked();
         inSync.progress();
         if (gate.update(connectedReplicas, onDisk) || wereAsked) {
+if (gate.hasReadLeases()) {
+connectedReplicas.commitMoved();
+}
             torc.persistence().replyGateMoved();
         }
     }

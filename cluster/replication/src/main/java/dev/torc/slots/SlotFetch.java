@@ -231,7 +231,7 @@ final class SlotFetch implements Runnable {
                 home.reached("target-copied");
             }
             case HOLD -> confirm(HoldNumber.read(body, length), out);
-            case FRAMES, HEARTBEAT -> throw new LinkException(type + " (expected: what moves slots)");
+            case FRAMES, HEARTBEAT, COMMIT, USES -> throw new LinkException(type + " (expected: what moves slots)");
         }
     }
 

@@ -26,8 +26,20 @@ public interface ShardControl {
      *
      * @param asOfNanos that time, on the replica's monotonic clock
      * @param topologyEpoch the topology by which the primary served then; it says which slots the watermark is for
+     * @param leaseNanos for how long after that time the primary waits for this replica, by the primary's clock
      */
-    record Watermark(long asOfNanos, long topologyEpoch) {}
+    record Watermark(long asOfNanos, long topologyEpoch, long leaseNanos) {}
+
+    /**
+     * The read leases that a primary must honor. It shows a write to no client until every holder has applied it.
+     *
+     * @param areInUse whether replicas must answer reads only under a lease
+     * @param areInherited whether unknown replicas may still hold a predecessor's leases, so that nothing is shown
+     * @param untilNanos the holders' processes, each with the latest expiry that a watermark may give it
+     */
+    record ReadGrants(boolean areInUse, boolean areInherited, Map<String, Long> untilNanos) {
+        public static final ReadGrants NONE = new ReadGrants(false, false, Map.of());
+    }
 
     /** How a replica sees its primary. */
     enum Upstream {
@@ -78,6 +90,21 @@ public interface ShardControl {
 
     /** Returns the newest watermark of the primary that this node follows now, or null if it has none. */
     @Nullable Watermark watermark();
+
+    /** Returns whether {@code local-reads} is on, and all nodes are new enough for it. */
+    boolean wantsReadLeases();
+
+    /** Returns whether {@code local-reads} is on here, or this replica's last primary had read leases in use. */
+    boolean expectsReadLeases();
+
+    /** Replaces this primary's grants. It may be called just before {@link #lead}. */
+    void grantReadLeases(ReadGrants grants);
+
+    /**
+     * Lets this replica answer reads of committed data until a deadline, which is checked on both clocks. The lease
+     * ends early with the link that brought its watermark, and counts only in that watermark's topology.
+     */
+    void holdReadLease(Watermark watermark, long deadlineNanos, long wallMillis);
 
     /** Lets this primary ask its replicas, with each heartbeat, for the promise not to lead for a while. */
     void askForPromises(boolean ask);

@@ -18,6 +18,9 @@ public record Timing(long nodeTimeoutNanos, long maxLagNanos) {
     /** How long a replica keeps its promise not to lead, from when it was asked. Its clock may be faster. */
     public static final long PROMISE_KEPT_NANOS = PROMISE_NANOS * 4 / 3;
 
+    /** The longest time that a primary waits for a read lease to expire. */
+    public static final long READ_LEASE_NANOS = 1_000_000_000;
+
     public static Timing of(long nodeTimeoutMillis) {
         return new Timing(nodeTimeoutMillis * 1_000_000, 1_000_000_000L);
     }

@@ -29,6 +29,9 @@
  *   <li>A node obeys only managers whose topology descends from its own ({@link dev.torc.topology.Lineage}). Managers
  *       that have lost their state rebuild it from the nodes ({@code manager.StateRebuild}). A primary that may have
  *       been deposed renews only in a tree that is confirmed not to be an older copy ({@code node.RestoreFence}).
+ *   <li>While a replica may hold a read lease, no node of the cluster shows a write to its slots that it lacks. Leases
+ *       expire before slots leave ({@code node.ReadGrantor}), and a new primary outwaits those of its predecessors
+ *       ({@code node.InheritedLeases}).
  * </ol>
  *
  * <p><b>Reading order.</b> {@code node.LocalNode} is the node's side, {@code manager.Manager} the managers',

@@ -76,6 +76,9 @@ final class JournalSink implements ChangeSink {
         Writer writer = writers.get();
         writer.appender.endGroup();
         writer.grouping = false;
+if (!guardsReads.getAsBoolean()) {
+return;
+}
         long end = writer.appender.endPosition();
         if (writer.changes > Writer.REMEMBERED) {
             recent.changedAll(end);
@@ -90,8 +93,12 @@ final class JournalSink implements ChangeSink {
     public void changed(Change change) {
         Writer writer = writers.get();
         writer.appender.changed(change);
-        if (!guardsReads.getAsBoolean() || MarkNotes.isOne(change)) {
-            return; // marks change several times a second, and no read depends on them
+        if (!guardsReads.getAsBoolean()) {
+            writer.changes = Writer.REMEMBERED + 1; // in case reads are guarded by the end of its group
+            return;
+        }
+        if (MarkNotes.isBookkeeping(change)) {
+return;
         }
         boolean hasKey = change.keyLength() > 0;
         if (!writer.grouping) {

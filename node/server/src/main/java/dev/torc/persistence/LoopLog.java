@@ -127,6 +127,11 @@ public final class LoopLog implements WriteLog {
         return server.replication().gate().guardsReads();
     }
 
+@Override
+public boolean hasReadLeases() {
+return server.replication().gate().hasReadLeases();
+}
+
     @Override
     public void saw(long hash) {
         JournalSink sink = live.sink();

@@ -55,6 +55,9 @@ public final class FormatLevel {
     /** The level from which an entry can have a {@link ProvisionalMark}. */
     public static final int PROVISIONAL_MARKS = CLUSTER_SETTINGS;
 
+    /** The level from which replication carries read leases, the commit position and the keys that were read. */
+    public static final int LOCAL_READS = CLUSTER_SETTINGS;
+
     /** The level of this version. */
     public static final int CURRENT = CLUSTER_SETTINGS;
 

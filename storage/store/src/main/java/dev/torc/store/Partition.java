@@ -315,6 +315,9 @@ public final class Partition extends PartitionCounters {
             int used = evictor.onHit(state, key.hash(), nowMs);
             if (used != state) {
                 Index.setState(slot, value, used);
+if (access == Access.READ) {
+keyspace.sharedUses().read(db, key);
+}
             }
             if (keyspace.compression() != null) {
                 compressed.used(key.hash(), record);
@@ -348,6 +351,20 @@ public final class Partition extends PartitionCounters {
             return removes ? fields.remove(db, record, nowMs) : fields.hasLiving(record, nowMs) ? record : 0;
         }
         return record;
+    }
+
+    /** Returns whether an entry, or any of its fields, has expired by a time. */
+    public boolean hasExpiredPart(long record, long atMs) {
+        return Record.isExpired(record, atMs) || Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, atMs);
+    }
+
+    /** Counts another node's read of a key for eviction, and has no other effect. */
+    void touch(int db, Key key, long nowMs) {
+        long slot = observe(db, key);
+        if (slot != 0) {
+            long value = Memory.getLong(slot);
+            Index.setState(slot, value, evictor.onHit(Index.state(value), key.hash(), nowMs));
+        }
     }
 
     /** Counts a look-up that found nothing, and returns 0. */

@@ -37,7 +37,7 @@
  * keyspace: finds, stores and deletes keys; creates the other rooms' objects, which reach each other through it
  *   shared  Keyspace Partition Databases DiscardedDatabases PartitionStats
  *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns SecondaryIndexes FormatLevel
- *   own     BulkLoad KeyGuard PartitionCheck PartitionCounters
+ *   own     BulkLoad KeyGuard PartitionCheck PartitionCounters SharedUses
  *   uses    records index editors walks expiry maxmemory ssd compression tags cuts changes sampling
  *
  * editors: read values, and change them in place

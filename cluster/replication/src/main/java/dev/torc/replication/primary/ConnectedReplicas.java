@@ -22,13 +22,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas that follow this server, and their positions. Thread-safe. */
 public final class ConnectedReplicas {
     /** Maximum number of replicas. Each needs a thread and some memory. */
     private static final int MAX = 64;
+
+    /** Makes the part of a heartbeat about reads, from a replica's process and the last time that it has sent. */
+    public interface Watermarks {
+        Heartbeat.Reads of(String process, long replicasNs);
+    }
 
     private final ServerState server;
     private final ReplicationSettings settings;
@@ -47,7 +52,8 @@ public final class ConnectedReplicas {
     private final AtomicLong continued = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong sentBefore = new AtomicLong();
-    private volatile @Nullable LongFunction<Heartbeat.Reads> watermarks;
+    private volatile @Nullable Watermarks watermarks;
+private volatile LongSupplier committed = () -> -1;
     private volatile Runnable onAnswer = () -> {};
     private volatile long lastLeftNs;
     private volatile String lastRefusal = "";
@@ -240,8 +246,30 @@ public final class ConnectedReplicas {
     }
 
     /** Lets heartbeats say what replicas of a cluster need to answer reads. */
-    public void sendWatermarks(LongFunction<Heartbeat.Reads> forReplicasTime) {
-        watermarks = forReplicasTime;
+    public void sendWatermarks(Watermarks forReplicas, LongSupplier commitPosition) {
+        watermarks = forReplicas;
+        committed = commitPosition;
+    }
+
+    /** Has the senders pass on the commit position. */
+    public void commitMoved() {
+        for (ConnectedReplica replica : all) {
+            if (replica.sender instanceof ReplicaSender sender) {
+                sender.wake();
+            }
+        }
+    }
+
+    /** Counts the keys that a replica has read for eviction, and passes them on. */
+    public void used(Client client, long address, int length) {
+        if (of(client) instanceof ConnectedReplica replica && replica.sender instanceof ReplicaSender sender) {
+            sender.uses().receive(address, length, server.wallMs());
+        }
+    }
+
+    /** Returns the commit position, or -1 while read leases are not in use. */
+    long committed() {
+        return committed.getAsLong();
     }
 
     /** Asks all replicas to acknowledge at once. */
@@ -385,10 +413,12 @@ public final class ConnectedReplicas {
 
     /** Returns the part of a heartbeat about reads, or null if the replica gets none. */
     Heartbeat.@Nullable Reads readsFor(ConnectedReplica replica) {
-        LongFunction<Heartbeat.Reads> inCluster = watermarks;
-        return inCluster == null || replica.formatLevel() < FormatLevel.BOUNDED_READS
-                ? null
-                : inCluster.apply(replica.clockNs);
+        Watermarks inCluster = watermarks;
+if (inCluster == null || replica.formatLevel() < FormatLevel.BOUNDED_READS) {
+return null;
+}
+Heartbeat.Reads reads = inCluster.of(replica.process(), replica.clockNs);
+return replica.formatLevel() < FormatLevel.LOCAL_READS ? reads.withoutLeases() : reads;
     }
 
     boolean wantAcknowledgements() {

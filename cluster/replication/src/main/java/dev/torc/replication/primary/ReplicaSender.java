@@ -1,5 +1,6 @@
 package dev.torc.replication.primary;
 
+import dev.torc.store.SharedUses;
 import dev.torc.commands.call.ServerState;
 import dev.torc.feed.CopyOrder;
 import dev.torc.feed.Feed;
@@ -56,6 +57,7 @@ final class ReplicaSender implements AutoCloseable {
     private final Buffer frames;
     private final Buffer body;
     private final Downgrade downgrade;
+private final SharedUses.Peer uses;
     private final LoopDelegation delegation;
     private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
@@ -78,6 +80,10 @@ final class ReplicaSender implements AutoCloseable {
     private volatile long nextHeartbeatNs;
     private long nextProgressNs;
     private long copiedKeys;
+
+    /** The last commit position that was sent; the maximum while heartbeats announce no read leases. */
+    private long sentCommit = Long.MAX_VALUE;
+
     private CopyOrder order = CopyOrder.ASCENDING;
 
     /** Creates a sender that must be run by the calling thread. */
@@ -96,7 +102,17 @@ final class ReplicaSender implements AutoCloseable {
         this.wakeLoop = delegation::wake;
         this.frames = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
-    }
+this.uses = keyspace.sharedUses().newPeer();
+}
+
+SharedUses.Peer uses() {
+return uses;
+}
+
+/** Sends what is due soon. Any thread may call this. */
+void wake() {
+delegation.wake();
+}
 
     /** Asks the replica to report its position at once. Any thread may call this. */
     void askToAcknowledge() {
@@ -130,7 +146,8 @@ final class ReplicaSender implements AutoCloseable {
 
     @Override
     public void close() {
-        frames.close();
+        uses.close();
+frames.close();
         body.close();
     }
 
@@ -309,10 +326,31 @@ final class ReplicaSender implements AutoCloseable {
         boolean asked = askToAcknowledge || forDisk;
         if (asked || nowNs - nextHeartbeatNs >= 0 || busy && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
             askToAcknowledge = false;
-            heartbeat(feed.position(), asked, forDisk, nowNs, busy);
-        }
-        out.flush();
-    }
+            sendUses();
+heartbeat(feed.position(), asked, forDisk, nowNs, busy);
+}
+long committed = Math.min(feed.position(), connectedReplicas.committed());
+if (committed > sentCommit) {
+sentCommit = committed;
+body.appendLong(committed);
+sendUnacknowledged(MessageType.COMMIT);
+}
+out.flush();
+}
+
+/** Even an empty message is sent, because it asks for the replica's keys. */
+private void sendUses() throws IOException {
+if (replica.formatLevel() >= FormatLevel.LOCAL_READS && keyspace.sharedUses().areNeeded()) {
+byte[] keys = uses.take();
+body.append(keys, 0, keys.length);
+sendUnacknowledged(MessageType.USES);
+}
+}
+
+private void sendUnacknowledged(MessageType type) throws IOException {
+out.send(type, false, false, epoch, body.address(), body.length());
+body.clear();
+}
 
     /** Whether to ask for the replica's disk now. Replicas of the first two levels would refuse the question. */
     private boolean takeDiskWish(long sent) {
@@ -329,7 +367,12 @@ final class ReplicaSender implements AutoCloseable {
                 connectedReplicas.readsFor(replica); // first: the journal's end must be newer than its time
         long end = journal.endPosition();
         new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), server.wallMs(), nowNs, reads).write(body);
-        boolean acknowledge = asked || connectedReplicas.wantAcknowledgements();
+        if (reads == null || reads.leaseNs() == Heartbeat.Reads.NO_LEASES) {
+sentCommit = Long.MAX_VALUE;
+} else if (sentCommit == Long.MAX_VALUE) {
+sentCommit = -1;
+}
+boolean acknowledge = asked || connectedReplicas.wantAcknowledgements();
         out.send(MessageType.HEARTBEAT, acknowledge, forDisk, epoch, body.address(), body.length());
         body.clear();
         long pingSeconds = server.settings().replication.pingPeriod.longValue();

@@ -20,8 +20,10 @@ final class CatchUp implements AutoCloseable {
 
     private final boolean isOn;
     private final FrameBatch batch;
+private final LeaseTracker leases;
 
-    CatchUp(Keyspace keyspace, LaneThreads workers) {
+    CatchUp(Keyspace keyspace, LaneThreads workers, LeaseTracker leases) {
+this.leases = leases;
         this.isOn = workers.count() > 1;
         this.batch = new FrameBatch(keyspace, workers, workers.count());
     }
@@ -48,7 +50,9 @@ final class CatchUp implements AutoCloseable {
     /** Applies all frames that were kept. */
     void finish(ReplicaAppender to, long nowMs, FrameBatch.OneByOne oneByOne) throws IOException {
         if (hasFrames()) {
-            batch.apply(to, nowMs, oneByOne);
+            leases.markAll(Long.MAX_VALUE);
+batch.apply(to, nowMs, oneByOne);
+leases.markAll(to.end());
         }
     }
 

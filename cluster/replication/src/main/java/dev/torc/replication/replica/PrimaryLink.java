@@ -1,5 +1,8 @@
 package dev.torc.replication.replica;
 
+import java.nio.charset.StandardCharsets;
+import dev.torc.links.CommitPosition;
+import dev.torc.store.SharedUses;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.call.environment.Replication.Primary;
@@ -81,6 +84,8 @@ public final class PrimaryLink {
     private final Runnable onApplied;
     private final ReplicationJournal log;
     private final ReplicaData data;
+private final LeaseTracker leases;
+private final SharedUses.Peer uses;
     private final Thread thread;
 
     /** Changed only by {@link #enter} and {@link #stop}, under this object's monitor. */
@@ -141,6 +146,9 @@ public final class PrimaryLink {
 
     private long epoch;
 
+/** Whether a message has asked for an acknowledgement, which waits for the messages behind it. */
+private boolean owesAcknowledgement;
+
     /** Whether the next request asks the other server, which is still a replica, to become the primary. */
     private boolean asksToLead;
 
@@ -170,7 +178,9 @@ public final class PrimaryLink {
         this.capacity = capacity;
         this.onApplied = onApplied;
         this.log = log;
-        this.data = new ReplicaData(server, log, isPartial, this::isStopped);
+        this.leases = new LeaseTracker(server);
+this.uses = server.keyspace().sharedUses().newPeer();
+this.data = new ReplicaData(server, log, leases, isPartial, this::isStopped);
         this.heardNs = server.nanoTime();
         this.thread =
                 Thread.ofPlatform().name("torc-primary-" + primary).daemon().unstarted(this::run);
@@ -366,7 +376,9 @@ public final class PrimaryLink {
             }
             try (Inbox messages = Login.link(open, server, "FOLLOW", request().arguments());
                     LaneThreads workers = new LaneThreads(server.process().eventLoops(), primary);
-                    CatchUp catchUp = new CatchUp(server.keyspace(), workers)) {
+                    CatchUp catchUp = new CatchUp(server.keyspace(), workers, leases);
+leases;
+uses) {
                 inbox = messages;
                 acknowledgeTo(open.getOutputStream());
                 receiveAll(messages, workers, catchUp);
@@ -470,7 +482,9 @@ public final class PrimaryLink {
                 acknowledge();
             }
             case HEARTBEAT -> heartbeat(Heartbeat.read(messages.body(), messages.length()));
-            case CHANGES, HOLD -> throw new LinkException(type + " (expected: what a primary sends to its replica)");
+            case COMMIT -> leases.commit(CommitPosition.read(messages.body(), messages.length()));
+case USES -> exchangeUses(messages);
+case CHANGES, HOLD -> throw new LinkException(type + " (expected: what a primary sends to its replica)");
         }
         boolean waitsForSync = messages.asksToAcknowledge() && syncsAlways();
         if (messages.asksForDisk() || waitsForSync) {
@@ -489,10 +503,22 @@ public final class PrimaryLink {
         if (waitsForSync) {
             syncWanted = applied();
         }
-        if (messages.asksForDisk() || messages.asksToAcknowledge() && !messages.hasMore()) {
-            acknowledge();
-        }
-    }
+        owesAcknowledgement |= messages.asksToAcknowledge();
+if (messages.asksForDisk() || owesAcknowledgement && !messages.hasMore()) {
+owesAcknowledgement = false;
+acknowledge();
+}
+}
+
+private void exchangeUses(Inbox message) throws IOException {
+uses.receive(message.body(), message.length(), server.wallMs());
+String keys = new String(uses.take(), StandardCharsets.ISO_8859_1);
+synchronized (this) {
+if (out != null && !keys.isEmpty()) {
+out.write(Login.command(List.of("REPLCONF", "USED", keys)));
+}
+}
+}
 
     private boolean syncsAlways() {
         return server.settings().persistence.appendOnly.isOn()
@@ -502,7 +528,8 @@ public final class PrimaryLink {
     private void heartbeat(Heartbeat beat) {
         long nowNs = server.nanoTime();
         lag.heartbeat(beat, applied(), !data.isPartial());
-        watermarks.heartbeat(beat, MetadataVersion.of(server), nowNs);
+        leases.heartbeat(beat, applied(), nowNs);
+watermarks.heartbeat(beat, MetadataVersion.of(server), nowNs);
         Heartbeat.Reads reads = beat.reads();
         reportsClock = reads != null;
         if (reads != null && reads.asksForPromise() && promises.give(nowNs)) {

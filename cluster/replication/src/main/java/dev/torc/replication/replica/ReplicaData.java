@@ -56,6 +56,7 @@ final class ReplicaData {
     private final Keyspace keyspace;
     private final ReplicationJournal log;
     private final GroupApplier applier;
+private final LeaseTracker leases;
     private final FrameBatch.OneByOne oneByOne = this::applyOneByOne;
     private final Runnable append = () -> Objects.requireNonNull(this.appender).append();
     private final BooleanSupplier isStopped;
@@ -79,7 +80,8 @@ final class ReplicaData {
      * @param isPartial whether the keyspace has an unfinished copy that another link began
      * @param isStopped asked while the journal has no room
      */
-    ReplicaData(ServerState server, ReplicationJournal log, boolean isPartial, BooleanSupplier isStopped) {
+    ReplicaData(ServerState server, ReplicationJournal log, LeaseTracker leases, boolean isPartial, BooleanSupplier isStopped) {
+this.leases = leases;
         this.isStopped = isStopped;
         this.server = server;
         this.keyspace = server.keyspace();
@@ -383,7 +385,8 @@ final class ReplicaData {
                 }
                 LockSupport.parkNanos(this, ROOM_WAIT_NS);
             }
-            applier.apply(at, append, nowMs);
+            leases.mark(at, to.end() + FrameCheck.span(at));
+applier.apply(at, append, nowMs);
             at += bytes;
         }
     }

@@ -21,8 +21,9 @@ public final class ReplicaWatermarks {
      *
      * @param asOfNs that time, on the replica's monotonic clock
      * @param topologyEpoch the primary's topology
+     * @param leaseNs the length of the read lease from that time on, or 0
      */
-    public record Watermark(long position, long asOfNs, long topologyEpoch) {}
+public record Watermark(long position, long asOfNs, long topologyEpoch, long leaseNs) {}
 
     private final Deque<Watermark> waiting = new ArrayDeque<>();
     private volatile @Nullable Watermark reached;
@@ -31,11 +32,11 @@ public final class ReplicaWatermarks {
     void heartbeat(Heartbeat beat, MetadataVersion own, long nowNs) {
         Heartbeat.Reads reads = beat.reads();
         if (reads == null) { // an older primary sends no watermark, so its heartbeat has to do
-            add(new Watermark(beat.position(), nowNs, own.topologyEpoch()));
+            add(new Watermark(beat.position(), nowNs, own.topologyEpoch(), 0));
         } else if (reads.watermarkNs() != Heartbeat.Reads.NO_TIME
                 && reads.watermarkNs() <= nowNs
                 && reads.definitions() <= own.definitions()) {
-            add(new Watermark(beat.position(), reads.watermarkNs(), reads.topologyEpoch()));
+            add(new Watermark(beat.position(), reads.watermarkNs(), reads.topologyEpoch(), Math.max(0, reads.leaseNs())));
         }
     }
 

@@ -27,9 +27,9 @@ class ReplicaWatermarksTest {
         watermarks.applied(99);
         assertThat(watermarks.newest()).isNull();
         watermarks.applied(199);
-        assertThat(watermarks.newest()).isEqualTo(new Watermark(100, 1_000, 7));
+        assertThat(watermarks.newest()).isEqualTo(new Watermark(100, 1_000, 7, 0));
         watermarks.applied(200);
-        assertThat(watermarks.newest()).isEqualTo(new Watermark(200, 2_000, 8));
+        assertThat(watermarks.newest()).isEqualTo(new Watermark(200, 2_000, 8, 0));
     }
 
     @Test
@@ -63,6 +63,6 @@ class ReplicaWatermarksTest {
         hear(100, null);
         watermarks.applied(100);
 
-        assertThat(watermarks.newest()).isEqualTo(new Watermark(100, NOW_NS, OWN_TOPOLOGY));
+        assertThat(watermarks.newest()).isEqualTo(new Watermark(100, NOW_NS, OWN_TOPOLOGY, 0));
     }
 }

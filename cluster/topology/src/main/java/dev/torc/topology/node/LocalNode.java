@@ -55,6 +55,7 @@ public final class LocalNode {
     private final Registration registration;
     private final KnownTopology known;
     private final ReplicaReads replicaReads;
+private final InheritedLeases inheritedLeases = new InheritedLeases();
     private final long startedNanos;
     private Topology stored = Topology.EMPTY;
     private Consumer<Relation> onRelation = _ -> {};
@@ -324,7 +325,8 @@ public final class LocalNode {
         if (mine != null && mine.primary().equals(id()) && mine.epoch() > role.epoch() && !knowsLeaseOf(mine)) {
             readLease(); // writes wait for the answer, so it is on its way while the topology is shown
         }
-        role.adopt(next);
+        inheritedLeases.adopt(next, id(), timing, clocks.nanos());
+role.adopt(next);
         onTopology.accept(next);
         decide();
         role.tick(clocks.nanos()); // held slots are redirected now
@@ -450,7 +452,11 @@ public final class LocalNode {
         return found == null ? List.of() : found.replicas();
     }
 
-    ReplicaReads replicaReads() {
+    InheritedLeases inheritedLeases() {
+return inheritedLeases;
+}
+
+ReplicaReads replicaReads() {
         return replicaReads;
     }
 

@@ -41,6 +41,7 @@ final class PrimaryRole implements Role {
     private final long epoch;
     private final InSyncList inSync;
     private final SlotMoves moves;
+    private final ReadGrantor readLeases;
     private final boolean beginsEmpty;
     private final SuspendDetector sleep;
     private final RestoreFence fence;
@@ -91,6 +92,7 @@ final class PrimaryRole implements Role {
                 granted.inSync(),
                 Math.max(promisedUntilNanos, node.clocks().nanos()));
         this.moves = new SlotMoves(node, shard, epoch);
+        this.readLeases = new ReadGrantor(control, node.inheritedLeases(), inSync);
     }
 
     /** Returns when the last promise of this node ends. Its former process may have given one just before its end. */
@@ -144,7 +146,9 @@ final class PrimaryRole implements Role {
         }
         openGates(nowNanos);
         if (leads) {
-            moves.tick(handover == null && nowNanos < leaseUntilNanos, nowNanos);
+            // A read lease covers all of the shard's slots, so none may be valid when some change their owner.
+            readLeases.tick(connectedReplicas, moves.isAboutToEnd() ? 0 : leaseUntilNanos, nowNanos);
+            moves.tick(handover == null && nowNanos < leaseUntilNanos && !readLeases.hasHolders(), nowNanos);
         }
         tickSoonIfClientsWait(nowNanos);
     }
@@ -255,7 +259,8 @@ final class PrimaryRole implements Role {
         if (!leads && now < leaseUntilNanos && now >= promisedUntilNanos) {
             leads = true;
             leadsSinceNanos = now;
-            control.lead(epoch, beginsEmpty);
+            readLeases.begin(epoch, node.replicasOf(shard), now);
+control.lead(epoch, beginsEmpty);
         }
     }
 

@@ -60,6 +60,7 @@ final class SlotMoves {
     private long pausedUntilNanos;
     private final Backoff pauseNanos = new Backoff(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
     private boolean busy;
+    private boolean isAboutToEnd;
 
     /** Version of the topology that a commit with an unknown outcome expected, or -1 if there is none. */
     private int unknownVersion = -1;
@@ -105,6 +106,7 @@ final class SlotMoves {
                 transfers.release(leaving);
             }
             leaving = next;
+isAboutToEnd = false;
             state = State.COPYING;
             pauseNanos.reset();
             pausedUntilNanos = 0;
@@ -114,6 +116,11 @@ final class SlotMoves {
         } else if (next != null && !busy) {
             act(next, known, mayHold, now);
         }
+    }
+
+    /** Returns whether the leaving move's target has caught up, so that its slots are held or soon will be. */
+    boolean isAboutToEnd() {
+        return isAboutToEnd;
     }
 
     /** Returns the progress of the move that leaves this shard. */
@@ -128,6 +135,7 @@ final class SlotMoves {
                         == Objects.requireNonNull(topology.shard(move.to())).epoch();
         switch (state) {
             case COPYING -> {
+isAboutToEnd = progress.stage() == Stage.READY ? now >= pausedUntilNanos : isAboutToEnd && progress.stage() == Stage.COPYING;
                 if (mayHold && progress.stage() == Stage.READY && now >= pausedUntilNanos) {
                     state = State.HOLDING;
                     sinceNanos = now;
@@ -155,6 +163,7 @@ final class SlotMoves {
     }
 
     private void letGo(Move move, long now) {
+isAboutToEnd = false;
         state = State.COPYING;
         pausedUntilNanos = now + pauseNanos.current();
         pauseNanos.increase();

@@ -11,7 +11,12 @@ final class Contents {
     record Value(int cleared, int[] numbers) {
         static final Value NONE = new Value(0, new int[0]);
 
-        boolean has(int number) {
+        /** Returns the number of the last change. */
+int version() {
+return numbers.length == 0 ? cleared : numbers[numbers.length - 1];
+}
+
+boolean has(int number) {
             return Arrays.binarySearch(numbers, number) >= 0;
         }
 

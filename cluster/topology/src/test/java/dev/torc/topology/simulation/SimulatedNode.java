@@ -44,11 +44,18 @@ final class SimulatedNode extends SimulatedProcess {
                 world.storedTopologies.getOrDefault(id, Topology.EMPTY),
                 relation -> world.trace(id, "its topology is " + relation));
         local.start();
-        startTicking(local::tick);
+        startTicking(this::tick);
         readRegularly(0);
     }
 
-    /** Lets a client read one key after the other, whatever this node's role is and even if it does not decide. */
+    private void tick() {
+if (replication.leads() && replication.leases.areInUse()) {
+replication.askReplicas(); // servers always do, but only read leases need that many heartbeats
+}
+local.tick();
+}
+
+/** Lets a client read one key after the other, whatever this node's role is and even if it does not decide. */
     private void readRegularly(int key) {
         world.events.after(READ_NANOS, () -> {
             if (isRunning()) {
@@ -68,7 +75,14 @@ final class SimulatedNode extends SimulatedProcess {
         if (shard == null || !view.shard(Entry.slot(key)).equals(shard) || transfers.isHeld(key)) {
             return false;
         }
-        world.invariants.read(this, key, asPrimary ? 0 : world.timing.nodeTimeoutNanos());
+        if (replication.expectsReadLeases()) {
+boolean answers = replication.showsCommitted(key);
+if (answers) {
+world.invariants.readLinearizably(this, key);
+}
+return answers;
+}
+world.invariants.read(this, key, asPrimary ? 0 : world.timing.nodeTimeoutNanos());
         return true;
     }
 

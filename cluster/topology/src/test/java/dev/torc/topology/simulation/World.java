@@ -1,5 +1,7 @@
 package dev.torc.topology.simulation;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Versioned;
@@ -80,6 +82,11 @@ final class World {
 
     /** Whether managers ask primaries to give their lease back, as older versions do, and never to appoint. */
     boolean asksToRelease;
+
+/** Chooses the nodes whose setting {@code local-reads} is on. */
+Predicate<String> hasLocalReads = id -> false;
+
+ReadLeaseModel.@Nullable Rule removedRule;
 
     /** The places of the nodes that start from now on, by id. */
     final Map<String, Place> places = new HashMap<>();
@@ -163,7 +170,25 @@ final class World {
         }
     }
 
-    /** Sends writes of clients to every node that accepts them. */
+    /** Turns {@code local-reads} on or off. Each node hears of it at its own time. */
+void changeLocalReads(boolean isOn) {
+trace("world", "local reads: " + isOn);
+Set<String> late = new HashSet<>(nodes.keySet());
+Predicate<String> before = hasLocalReads;
+hasLocalReads = id -> late.contains(id) ? before.test(id) : isOn;
+nodes.keySet().forEach(id -> events.after(random.nextLong(2 * SECOND), () -> late.remove(id)));
+}
+
+/** Reads a key at all nodes that use read leases. */
+void readEverywhere(int key) {
+for (SimulatedNode node : nodes.values()) {
+if (node.replication.expectsReadLeases()) {
+node.read(key);
+}
+}
+}
+
+/** Sends writes of clients to every node that accepts them. */
     private void write() {
         for (SimulatedNode node : nodes.values()) {
             if (node.replication.leads() && !node.isStopped()) {
@@ -191,6 +216,7 @@ final class World {
         writes++;
         node.replication.write(
                 all ? new Clear(keys, writes) : one ? new Clear(1 << key, writes) : new Add(key, writes));
+readEverywhere(key);
     }
 
     @Nullable SimulatedNode node(String id) {

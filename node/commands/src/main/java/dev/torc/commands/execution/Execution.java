@@ -1,5 +1,7 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.call.AllLocksNeededException;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
@@ -78,6 +80,7 @@ final class Execution {
     private final LocalRegion regions;
     private final DeclaredChanges declared;
     private final OutdatedKeys outdated;
+private final LeasedReads leased;
     private final Shield shield;
     private final DroppedKeys dropped;
     private final OtherWrites otherWrites = new OtherWrites();
@@ -108,6 +111,7 @@ final class Execution {
         this.regions = LocalRegion.of(server);
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.outdated = new OutdatedKeys(call);
+this.leased = LeasedReads.of(call);
         this.shield = Shield.of(server); // puts the rules of the settings in force
         this.dropped = DroppedKeys.of(call);
         this.written = TurnWrites.of(call);
@@ -426,13 +430,18 @@ final class Execution {
     }
 
     private void tellWhatWasSeen(CommandSpec spec) {
-        if (call.hasSearched()) {
+        if (call.hasSearched() || log.hasReadLeases() && mayShowAnyKey(spec)) {
             log.sawAll();
         }
         KeyPositions keys = call.keys(spec);
         for (int i = 0; i < keys.count(); i++) {
             log.saw(call.hash(keys.position(i)));
         }
+    }
+
+    private boolean mayShowAnyKey(CommandSpec spec) {
+        return (spec.isReadonly() || spec.isWrite())
+                && (spec.mayTouchUnnamedKeys() || spec.has(Trait.CHECKS_KEYS) || call.keys(spec).count() == 0);
     }
 
     /** Returns the number of error replies so far, without {@link #nestedErrors}. */
@@ -588,6 +597,9 @@ final class Execution {
     }
 
     private void invokeObserved(CommandHandler plain) {
+if (call.client().readOnly() && !leased.mayRun()) {
+return;
+}
         CommandHandler handler =
                 shield.isOn() && call.spec().isWrite() ? otherWrites.around(call.spec(), plain) : plain;
 

@@ -1,5 +1,6 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
@@ -257,7 +258,7 @@ final class SlotCheck implements AdmissionCheck {
             }
         }
         boolean readsAtReplica = call.client().readOnly() && !call.spec().isWrite() && view.has(slot);
-        if (view.leads(slot) || readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs())) {
+        if (view.leads(slot) || readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs()) && LeasedReads.of(call).admits()) {
             return Verdict.RUN;
         }
         handOvers.redirected(call.client(), view);

@@ -1,5 +1,6 @@
 package dev.torc.store.marks;
 
+import dev.torc.store.notes.PassingNotes;
 import dev.torc.store.Change;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.notes.Notes;
@@ -52,6 +53,11 @@ public record MarkNotes(List<Own> own, List<Arrival> arrivals) {
     /** Whether a change adds or removes a note with marks. */
     public static boolean isOne(Change change) {
         return change.effect() == Change.Effect.NOTE && text(change).startsWith(Notes.HEARD);
+    }
+
+    /** Whether a change is a mark or a passing note. Both are frequent, and change no key's value. */
+    public static boolean isBookkeeping(Change change) {
+        return isOne(change) || change.effect() == Change.Effect.NOTE && text(change).startsWith(PassingNotes.WORD);
     }
 
     /** Returns the text of a change of a note. */

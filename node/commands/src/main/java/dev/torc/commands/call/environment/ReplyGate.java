@@ -5,6 +5,9 @@ package dev.torc.commands.call.environment;
  * the write, and in a cluster only while no other node can have become primary. Cheap; asked by event loops.
  */
 public interface ReplyGate {
+    /** By this time after a write, every read lease that was granted without it has expired, on any clock. */
+    long READ_LEASE_WAIT_NS = 1_200_000_000;
+
     /** Lets every reply go at once. */
     ReplyGate OPEN = new ReplyGate() {
         @Override
@@ -39,6 +42,16 @@ public interface ReplyGate {
      */
     default boolean guardsReads() {
         return false;
+    }
+
+    /** Whether this primary has read leases in use. Only committed changes are {@linkplain #isSafe safe} then. */
+    default boolean hasReadLeases() {
+        return false;
+    }
+
+    /** Returns how many replicas hold a read lease from this primary. */
+    default int readLeaseHolders() {
+        return 0;
     }
 
     /** Whether enough replicas have all changes before a position. */

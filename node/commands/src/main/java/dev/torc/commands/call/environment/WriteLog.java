@@ -59,6 +59,11 @@ public interface WriteLog {
     /** Notes that a command's reply may tell of any key, also by leaving it out. */
     default void sawAll() {}
 
+    /** Whether replicas answer linearizable reads, so that even indirect signs of a write must wait for them. */
+    default boolean hasReadLeases() {
+        return false;
+    }
+
     /** Returns where this loop's changes end in the journal; 0 without a journal. */
     default long endPosition() {
         return 0;

@@ -1,0 +1,164 @@
+package dev.torc.commands.feature.cluster;
+
+import java.util.function.BiPredicate;
+import java.util.Objects;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.Partition;
+import dev.torc.store.Keyspace;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.cluster.LocalReads.Outcome;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.ClusterEndpoints;
+import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.state.StateKey;
+import org.jspecify.annotations.Nullable;
+/**
+ * Decides whether a replica may answer a read under {@link LocalReads}. It decides with the keys locked, so the values
+ * are those of a moment at which the lease was valid, however long the process pauses afterwards. One per event loop.
+ */
+public final class LeasedReads {
+    private static final StateKey<Call, LeasedReads> KEY = new StateKey<>(LeasedReads::new);
+
+    /** A commit takes one round trip, unless another replica has failed. */
+    private static final long WAIT_MS = 20;
+
+    /** A key that is written all the time may never be found committed. */
+    private static final int WAITS_MAX = 2;
+
+    private final Call call;
+    private final ServerState server;
+    private final LocalReads reads;
+    private final Key key = new Key();
+    private @Nullable Client portClient;
+    private BiPredicate<Call, Key> isShielded = (_, _) -> false;
+    private Outcome portOutcome = Outcome.UNSUPPORTED;
+    private long neededPosition;
+
+    private LeasedReads(Call call) {
+        this.call = call;
+        this.server = call.server();
+        this.reads = LocalReads.of(server);
+    }
+
+    public static LeasedReads of(Call call) {
+        return call.states().get(KEY);
+    }
+
+    /**
+     * Names the client by which this process's proxy tries reads. They are postponed instead of waiting or being
+     * redirected, and the proxy then forwards them.
+     *
+     * @param needsShield whether only the primary's shield can answer for a key
+     */
+    public void servePort(Client client, BiPredicate<Call, Key> needsShield) {
+        portClient = client;
+        isShielded = needsShield;
+    }
+
+    /** Returns the decision about the proxy's last read, which is not counted yet. */
+    public Outcome takePortOutcome() {
+        Outcome outcome = portOutcome;
+        portOutcome = Outcome.UNSUPPORTED;
+        return outcome;
+    }
+
+    /** Whether a replica may admit the call's read. Nothing can be redirected halfway through a transaction. */
+    public boolean admits() {
+        Client client = call.client();
+        if (!reads.isOn() || client.transaction() == null && !client.inExec() && isSupported()) {
+            return true;
+        }
+        reads.counter(Outcome.UNSUPPORTED).increment();
+        return false;
+    }
+
+    private boolean isSupported() {
+        Locking locking = server.commands().locking(call.spec());
+        return LocalReads.supports(call.spec()) && (locking == Locking.KEY || locking == Locking.KEYS);
+    }
+
+    /** Returns whether a READONLY client's command may run under its locks. If not, it is redirected or postponed. */
+    public boolean mayRun() {
+        Client client = call.client();
+        boolean isOfPort = client.equals(portClient);
+        if (!(reads.isOn() || isOfPort) || !(server.cluster() instanceof Cluster cluster)) {
+            return true;
+        }
+        ClusterView view = cluster.view();
+        LeasedCopy copy = reads.copy();
+        if (isOfPort) {
+            portOutcome = isSupported() ? decide(view, copy, true) : Outcome.UNSUPPORTED;
+            if (portOutcome != Outcome.SERVED) {
+                Wait.begin(client, this).postpone();
+            }
+            return portOutcome == Outcome.SERVED;
+        }
+        if (!server.keyspace().isHeld(Keyspace.Hold.REPLICA) || client.inExec() || !isSupported() || call.keys().count() == 0) {
+            return true;
+        }
+        Outcome outcome = decide(view, copy, false);
+        Wait<Integer> last = Wait.find(client, this);
+        if (outcome == Outcome.UNCOMMITTED && (last == null || last.state() < WAITS_MAX && last.interruption() == null)) {
+            return awaitCommit(Objects.requireNonNull(copy), last == null ? 1 : last.state() + 1) && mayRun();
+        }
+        reads.counter(outcome == Outcome.SERVED && last != null ? Outcome.WAITED : outcome).increment();
+        if (outcome != Outcome.SERVED) {
+            redirect(view);
+        }
+        return outcome == Outcome.SERVED;
+    }
+
+    private Outcome decide(ClusterView view, @Nullable LeasedCopy copy, boolean isOfPort) {
+        long nowNs = server.nanoTime();
+        if (copy == null || !copy.isLeased(view.epoch(), nowNs, call.nowMs())) {
+            return Outcome.NO_LEASE;
+        }
+        long latestMs = Math.max(call.nowMs(), copy.primaryWallMs(nowNs));
+        KeyPositions keys = call.keys();
+        neededPosition = 0;
+        for (int i = 0; i < keys.count(); i++) {
+            Partition partition = call.partition(call.key(keys.position(i), key));
+            if (!view.has(homeOf(key))) {
+                return Outcome.NO_LEASE;
+            }
+            long record = partition.findDeadOrAlive(call.db(), key);
+            if (record != 0 && partition.hasExpiredPart(record, latestMs)) {
+                return Outcome.EXPIRING;
+            }
+            if (isOfPort && isShielded.test(call, key)) {
+                return Outcome.SHIELDED;
+            }
+            neededPosition = Math.max(neededPosition, copy.lastChange(key.hash(), record != 0));
+        }
+        return copy.isCommitted(neededPosition) ? Outcome.SERVED : Outcome.UNCOMMITTED;
+    }
+
+    private int homeOf(Key of) {
+        return server.keyspace().whole().home(call.db(), of.slot());
+    }
+
+    /** Returns false if the command is postponed. */
+    private boolean awaitCommit(LeasedCopy copy, int attempt) {
+        long position = neededPosition;
+        Wait<Integer> wait = Wait.begin(call.client(), this, attempt).timeout(WAIT_MS, server::nanoTime);
+        return reads.waiting().await(wait, () -> copy.isCommitted(position));
+    }
+
+    /** ASK redirects this request alone, whereas MOVED makes clients reload the topology. */
+    private void redirect(ClusterView view) {
+        int slot = homeOf(call.key(call.keys().position(0), key));
+        if (view.owner(slot) instanceof ClusterView.Shard shard) {
+            ClusterEndpoints endpoints = new ClusterEndpoints(server.settings().cluster, call.client());
+            String host = Objects.requireNonNullElse(endpoints.host(shard.primary()), "");
+            call.reply().error("ASK " + slot + " " + host + ":" + endpoints.port(shard.primary()));
+        } else {
+            call.reply().error(Errors.SLOT_NOT_SERVED);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.torc.commands.feature.cluster;
+
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Objects;
+import java.util.Locale;
+import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.store.FormatLevel;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.client.WaitList;
+import dev.torc.settings.BooleanSetting;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.state.StateKey;
+import org.jspecify.annotations.Nullable;
+/**
+ * A node's state and counters for {@code local-reads}. A replica's reads are linearizable by three rules:
+ *
+ * <ol>
+ *   <li>A replica answers only under a <i>read lease</i> from its primary.
+ *   <li>A write is <i>committed</i> when every replica that may hold a lease has applied it.
+ *   <li>No node shows an uncommitted write, in a reply or by a later message.
+ * </ol>
+ *
+ * <p>This is CRAQ (Terrace and Freedman, 2009) with the leases of Moraru et al. (2014). Thread-safe.
+ */
+public final class LocalReads {
+    private static final StateKey<ServerState, LocalReads> KEY = new StateKey<>(LocalReads::new);
+
+    /** What became of a read at a replica's machine. */
+    public enum Outcome {
+        SERVED("Reads that this replica answered immediately"),
+        WAITED("Reads that this replica answered after waiting for a commit"),
+        NO_LEASE("Reads sent to the primary because this replica had no read lease"),
+        UNCOMMITTED("Reads sent to the primary because their key was being written"),
+        EXPIRING("Reads sent to the primary because their key was about to expire"),
+        SHIELDED("Reads sent to the primary because they may start a shielded load"),
+        ORDERED("Reads sent to the primary behind their client's unanswered requests"),
+        UNSUPPORTED("Reads sent to the primary because of their command, reply or client state");
+
+        private final String description;
+
+        Outcome(String description) {
+            this.description = description;
+        }
+
+        /** Returns the counter's name in INFO. */
+        public String field() {
+            return "local_reads_" + name().toLowerCase(Locale.ROOT);
+        }
+
+        public String description() {
+            return description;
+        }
+    }
+
+    private final ServerState server;
+    private final BooleanSetting setting;
+    private final Map<Outcome, LongAdder> counts = new EnumMap<>(Outcome.class);
+    private final List<Runnable> commitListeners = new CopyOnWriteArrayList<>();
+    private final WaitList waiting = new WaitList();
+    private volatile boolean isAnnounced;
+    private volatile @Nullable LeasedCopy copy;
+
+    private LocalReads(ServerState server) {
+        this.server = server;
+        this.setting = server.settings().cluster.localReads;
+        for (Outcome outcome : Outcome.values()) {
+            counts.put(outcome, new LongAdder());
+        }
+    }
+
+    public static LocalReads of(ServerState server) {
+        return server.states().get(KEY);
+    }
+
+    /** Whether a replica can ever answer a command. Cursors and eviction state differ from node to node. */
+    public static boolean supports(CommandSpec spec) {
+        return spec.isReadonly()
+                && spec.concernsKeys()
+                && !spec.isBlocking()
+                && !spec.mayTouchUnnamedKeys()
+                && !spec.has(Trait.CHECKS_KEYS)
+                && !spec.group().equals("scripting")
+                && !spec.name().endsWith("scan")
+                && !spec.fullName().startsWith("object|");
+    }
+
+    /** Whether this node, as a replica, needs a lease for reads. Its own setting or its primary's is enough. */
+    public boolean isOn() {
+        return isAnnounced || setting.isOn();
+    }
+
+    /** Whether this node, as a primary, should grant leases. An older successor would not outwait them. */
+    public boolean isWanted() {
+        return setting.isOn() && OlderServers.of(server).limit().level() >= FormatLevel.LOCAL_READS;
+    }
+
+    /** Begins to track a link on which the primary announces leases; null if it does not, or this node leads. */
+    public void track(@Nullable LeasedCopy next) {
+        isAnnounced = next != null;
+        copy = next;
+    }
+
+    /** Gives up the lease. This must precede any other link, because a new primary takes that link as proof. */
+    public void linkEnded() {
+        copy = null;
+    }
+
+    public @Nullable LeasedCopy copy() {
+        return copy;
+    }
+
+    /** Takes the lease of a watermark, with a deadline for the monotonic clock and for the boot-time clock. */
+    public void hold(long asOfNs, long topologyEpoch, long untilNs, long untilBootTimeMs) {
+        if (copy instanceof LeasedCopy current) {
+            current.hold(asOfNs, topologyEpoch, untilNs, server.wallMs() + untilBootTimeMs - server.bootTimeMs());
+        }
+    }
+
+    public boolean holdsLease() {
+        return copy instanceof LeasedCopy current
+                && server.cluster() instanceof Cluster cluster
+                && current.isLeased(cluster.view().epoch(), server.nanoTime(), server.wallMs());
+    }
+
+    /** Takes the primary's commit position. */
+    public void commit(long position) {
+        if (copy instanceof LeasedCopy current) {
+            current.commit(position);
+            if (waiting.any()) {
+                waiting.release();
+            }
+            commitListeners.forEach(Runnable::run);
+        }
+    }
+
+    /** Adds a short action for each {@link #commit}. */
+    public void onCommit(Runnable listener) {
+        commitListeners.add(listener);
+    }
+
+    WaitList waiting() {
+        return waiting;
+    }
+
+    public LongAdder counter(Outcome outcome) {
+        return Objects.requireNonNull(counts.get(outcome));
+    }
+}
