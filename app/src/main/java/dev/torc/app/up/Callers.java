@@ -36,6 +36,11 @@ final class Callers {
         byProcess.put(greeting.process(), new Caller(host, greeting, nowNs.getAsLong()));
     }
 
+    /** Whether a machine has said something that a roll call does not know. */
+    synchronized boolean hasNewsSince(RollCall roll) {
+        return !byProcess.values().stream().map(Caller::greeting).allMatch(roll::includes);
+    }
+
     /** Returns the callers other than this machine and its peers, in the order of their first calls. */
     synchronized List<Caller> unlisted(String ownProcess, List<Answer> answers) {
         byProcess.values().removeIf(caller -> nowNs.getAsLong() - caller.heardNs > RETENTION_NS);

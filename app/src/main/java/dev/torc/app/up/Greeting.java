@@ -69,6 +69,11 @@ record Greeting(
                 Long.toString(holdings.sinceMs));
     }
 
+    /** Whether the two differ only in when they were sent. */
+    boolean repeats(Greeting other) {
+        return other.equals(new Greeting(process, other.wallMs, peers, generation, holdings, isServing, seesRivals));
+    }
+
     ClusterIdentity cluster() {
         return holdings.cluster;
     }

@@ -115,7 +115,7 @@ final class Machine {
                 HealthPort health =
                         new HealthPort(options, bind == null ? "0.0.0.0" : likely.host(), credentials, notices)) {
             port.serve(membership::hear);
-            PeerWatch watch = new PeerWatch(port, membership, notices);
+            PeerWatch watch = new PeerWatch(port, membership, notices, System::nanoTime);
             do {
                 RollCall roll = watch.greetAll();
                 boolean _ = credentials.refresh(roll, notices);
@@ -242,7 +242,7 @@ final class Machine {
 
     /** Refuses the orders that would needlessly give up data, and returns whether another is pending. */
     private boolean hasOrder(RollCall roll) throws IOException {
-        if (Stream.of(Order.values()).noneMatch(order -> order.isPending(directory))) {
+        if (!isOrderPending()) {
             return false;
         }
         if (!roll.mayRejoin()) {
@@ -254,6 +254,10 @@ final class Machine {
         } else if (!roll.hasLostQuorum() || roll.isOutvoted()) {
             Order.RECOVER.refuse(directory, RecoverCommand.NOT_NEEDED);
         }
+        return isOrderPending();
+    }
+
+    private boolean isOrderPending() {
         return Stream.of(Order.values()).anyMatch(order -> order.isPending(directory));
     }
 
@@ -288,7 +292,9 @@ final class Machine {
         try (RunningMachine running =
                 new RunningMachine(configuration, tls, generation, membership, watch, health, notices)) {
             running.start(first);
-            for (roll = watch.greetAll(); keepsRunning(roll, generation); roll = watch.greetAll()) {
+            for (roll = watch.greetAll();
+                    keepsRunning(roll, generation);
+                    roll = isOrderPending() ? watch.greetAll() : watch.greetIfDue(roll)) {
                 running.step(roll);
                 checkFiles(self, watch, roll);
                 if (!goesOnAfter(running.isSettled() ? RUNNING_MS : WAITING_MS)) {

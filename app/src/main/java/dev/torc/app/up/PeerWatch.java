@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Gatherers;
 import javax.net.ssl.SSLContext;
 
@@ -14,28 +15,52 @@ final class PeerWatch {
     /** Machines that start together need no advice about lost ones. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** The longest pause between greetings. It bounds how long a silent peer goes unnoticed here. */
+    private static final long REST_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final GreetingPort port;
     private final Membership membership;
     private final Notices notices;
+    private final LongSupplier nowNs;
     private final Set<Peer> beingInformed = ConcurrentHashMap.newKeySet();
     private volatile List<Answer> lastAnswers = List.of();
-    private long quorumAtNs = System.nanoTime();
+    private long quorumAtNs;
+    private long greetedAtNs;
 
-    PeerWatch(GreetingPort port, Membership membership, Notices notices) {
+    PeerWatch(GreetingPort port, Membership membership, Notices notices, LongSupplier nowNs) {
         this.port = port;
         this.membership = membership;
         this.notices = notices;
+        this.nowNs = nowNs;
+        quorumAtNs = nowNs.getAsLong();
+    }
+
+    /**
+     * Returns the last roll call while all is well and nothing has changed. A machine with news greets its peers, which
+     * then call back. Unlisted machines never rest, because nobody calls them.
+     */
+    RollCall greetIfDue(RollCall last) {
+        Greeting own = membership.greeting();
+        if (notices.problemCount() > 0
+                || !own.repeats(last.own())
+                || !last.includes(own)
+                || port.callers().hasNewsSince(last)
+                || nowNs.getAsLong() - greetedAtNs >= REST_NS) {
+            return greetAll();
+        }
+        quorumAtNs = nowNs.getAsLong();
+        informFormerPeers(last);
+        return last;
     }
 
     RollCall greetAll() {
+        greetedAtNs = nowNs.getAsLong();
         List<Answer> answers = membership.peers().current().stream()
                 .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> port.call(peer, membership.greeting())))
                 .toList();
         RollCall roll = membership.hearAll(
                 answers, port.callers().unlisted(membership.greeting().process(), answers));
-        if (roll.isListed() && roll.own().cluster().hasData()) {
-            roll.own().peers().former().forEach(this::inform);
-        }
+        informFormerPeers(roll);
         for (int seat = 0; seat < roll.answers().size(); seat++) {
             Answer answer = roll.answers().get(seat);
             String objection = roll.objection(answer);
@@ -51,9 +76,9 @@ final class PeerWatch {
                 ? roll.answers().stream().filter(answer -> !roll.isOwn(answer)).toList()
                 : List.of();
         if (roll.hasQuorum()) {
-            quorumAtNs = System.nanoTime();
+            quorumAtNs = nowNs.getAsLong();
         }
-        notices.problem("recovery", System.nanoTime() - quorumAtNs > PATIENCE_NS ? roll.recovery() : null);
+        notices.problem("recovery", nowNs.getAsLong() - quorumAtNs > PATIENCE_NS ? roll.recovery() : null);
         notices.quietProblem(
                 "outvoted",
                 roll.isOutvoted()
@@ -62,6 +87,12 @@ final class PeerWatch {
         notices.problem("rivals", roll.choice());
         notices.problem("reservation", membership.reservation(roll));
         return roll;
+    }
+
+    private void informFormerPeers(RollCall roll) {
+        if (roll.isListed() && roll.own().cluster().hasData()) {
+            roll.own().peers().former().forEach(this::inform);
+        }
     }
 
     /**

@@ -41,6 +41,11 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
         return answer.greeting() instanceof Greeting other && other.process().equals(own.process());
     }
 
+    boolean includes(Greeting greeting) {
+        return answers.stream().anyMatch(answer -> answer.greeting() instanceof Greeting peer && peer.repeats(greeting))
+                || unlisted.stream().anyMatch(caller -> caller.greeting().repeats(greeting));
+    }
+
     /** Returns why a peer does not count, or an empty text if it does. */
     String objection(Answer answer) {
         Greeting other = answer.greeting();

@@ -339,7 +339,7 @@ class MembershipTest {
                         new GreetingPort(new InetSocketAddress(next.host(), next.greetingPort()), credentials, null)) {
             oldPort.serve(returned::hear);
             nextPort.serve(successor::hear);
-            PeerWatch watch = new PeerWatch(nextPort, successor, new Notices(directory, _ -> {}));
+            PeerWatch watch = new PeerWatch(nextPort, successor, new Notices(directory, _ -> {}), System::nanoTime);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> watch.greetAll().own().generation().equals(returned.generation()));
