@@ -20,7 +20,7 @@ public enum LinkProbe {
     /** Allows for one lost packet. */
     private static final int CONNECT_MILLIS = 1_500;
 
-    private static final Duration WHILE_HEALTHY = Duration.ofSeconds(2);
+    private static final Duration WHILE_HEALTHY = Duration.ofSeconds(4);
     private static final Duration WHILE_FAILING = Duration.ofMillis(500);
 
     public static LinkProbe of(String host, int port) {

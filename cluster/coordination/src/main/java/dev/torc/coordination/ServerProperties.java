@@ -60,6 +60,9 @@ final class ServerProperties {
         put(properties, "leaderConnectDelayDuringRetryMs", RETRY_MILLIS);
         put(properties, "fastleader.maxNotificationInterval", VOTE_MILLIS);
         put(properties, "cnxTimeout", CONNECT_MILLIS);
+        // Requests are few and small, so waking a worker thread would cost more than serving them.
+        put(properties, "nio.numWorkerThreads", 0);
+        put(properties, "commitProcessor.numWorkerThreads", 0);
         properties.put(
                 "serverCnxnFactory",
                 "org.apache.zookeeper.server." + (tls == null ? "NIOServerCnxnFactory" : "NettyServerCnxnFactory"));
