@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -31,7 +33,7 @@ class EvictionKillTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int KEYS = 5_000;
     private static final int PIPELINE = 50;
-    private static final String PADDING = "-" + "x".repeat(200);
+    private static final String PADDING = "x".repeat(100);
 
     @TempDir
     private Path directory = Path.of("");
@@ -43,18 +45,22 @@ class EvictionKillTest {
     private int value;
     private volatile boolean stopped;
 
-    static List<String> policies() {
-        return Effort.of(List.of("allkeys-tinylfu"), List.of("allkeys-lru", "allkeys-tinylfu"));
+    static List<Arguments> settings() {
+        Arguments compressed = Arguments.of("allkeys-tinylfu", "forced");
+        return Effort.of(
+                List.of(compressed),
+                List.of(compressed, Arguments.of("allkeys-lru", "no"), Arguments.of("allkeys-tinylfu", "no")));
     }
 
     @ParameterizedTest
-    @MethodSource("policies")
-    void whatIsThereIsNewAndWhatWasEvictedStaysAway(String policy) throws Exception {
+    @MethodSource("settings")
+    void whatIsThereIsNewAndWhatWasEvictedStaysAway(String policy, String compression) throws Exception {
         System.out.printf("%s: seed %d%n", policy, SEED);
         Random random = new Random(SEED);
         List<String> settings =
                 new ArrayList<>(List.of("--save", "", "--appendonly", "yes", "--appendfsync", "always"));
-        settings.addAll(List.of("--maxmemory", "500kb", "--auto-aof-rewrite-min-size", "1mb"));
+        settings.addAll(
+                List.of("--maxmemory", "500kb", "--compression", compression, "--auto-aof-rewrite-min-size", "1mb"));
         Path log = directory.resolve("server.log");
         String digest = "";
         for (int kill = 0; kill < KILLS; kill++) {
@@ -71,6 +77,13 @@ class EvictionKillTest {
                         .untilAsserted(() -> assertThat(
                                         connection.expect("INFO", "stats").text())
                                 .doesNotContain("evicted_keys:0\r\n"));
+                if (!compression.equals("no")) {
+                    await().atMost(Duration.ofSeconds(60))
+                            .untilAsserted(() -> assertThat(connection
+                                            .expect("INFO", "everything")
+                                            .text())
+                                    .containsPattern("\ncompressed_keys:[1-9]"));
+                }
                 Thread.sleep(300 + random.nextInt(700));
                 if (random.nextBoolean()) {
                     connection.call("BGREWRITEAOF");
@@ -99,7 +112,7 @@ class EvictionKillTest {
                 for (int i = 0; i < PIPELINE; i++) {
                     keys[i] = random.nextInt(KEYS);
                     sent[keys[i]] = ++value;
-                    requests.add(List.of("SET", "key:" + keys[i], value + PADDING));
+                    requests.add(List.of("SET", "key:" + keys[i], textOf(value)));
                 }
                 int first = value - PIPELINE + 1;
                 List<RespReply> replies = connection.callAll(requests);
@@ -116,6 +129,13 @@ class EvictionKillTest {
         }
     }
 
+    /** The text is compressible, but not so much that all keys would fit. */
+    private static String textOf(int value) {
+        byte[] noise = new byte[75];
+        new Random(value).nextBytes(noise);
+        return value + "-" + Base64.getEncoder().encodeToString(noise) + PADDING;
+    }
+
     private void compare(RespConnection connection) {
         int found = 0;
         for (int key = 0; key < KEYS; key++) {
@@ -123,7 +143,8 @@ class EvictionKillTest {
             if (reply.kind() != RespReply.NULL_BULK) {
                 found++;
                 int there =
-                        Integer.parseInt(reply.text().substring(0, reply.text().length() - PADDING.length()));
+                        Integer.parseInt(reply.text().substring(0, reply.text().indexOf('-')));
+                assertThat(reply.text()).isEqualTo(textOf(there));
                 assertThat(there).as("key:%d", key).isBetween(acknowledged[key], sent[key]);
                 acknowledged[key] = there;
             }
