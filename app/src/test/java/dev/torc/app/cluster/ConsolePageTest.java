@@ -351,6 +351,7 @@ class ConsolePageTest {
         }
     }
 
+    @Nightly
     @Test
     void sqlReadsAllShardsOrOneOrTheirReplicas() throws Exception {
         for (int i = 1; i <= 20; i++) {

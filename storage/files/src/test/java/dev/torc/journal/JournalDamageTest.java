@@ -129,7 +129,7 @@ class JournalDamageTest {
         int refusals = 0;
         for (String file : files) {
             byte[] all = good.bytes(file);
-            for (int bit = 0; bit < all.length * 8; bit += Effort.of(7, 1)) {
+            for (int bit = 0; bit < all.length * 8; bit += Effort.of(15, 1)) {
                 if (bit > 800 && bit < 8 * (LogSegment.HEADER - 8) && bit % 97 != 0) {
                     continue; // so many zeros
                 }

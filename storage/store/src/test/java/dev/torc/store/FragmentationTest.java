@@ -2,10 +2,13 @@ package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is held for what is used, after most of the keys have been deleted at random and compaction has had its way. */
 @Large
@@ -16,7 +19,7 @@ class FragmentationTest {
     private final SplittableRandom random = new SplittableRandom(5);
 
     @ParameterizedTest
-    @CsvSource({"500000, 16, 1000", "1500000, 100, 101", "100000, 16, 8000"})
+    @MethodSource("sizes")
     void comesBackAfterThreeQuartersWereDeleted(int keys, int valueMin, int valueEnd) {
         try (StoreFixture store = new StoreFixture(5)) {
             byte[] value = new byte[valueEnd];
@@ -59,5 +62,11 @@ class FragmentationTest {
 
     private static byte[] name(int i) {
         return StoreFixture.bytes("key:" + (100_000_000_000L + i));
+    }
+
+    static List<Arguments> sizes() {
+        List<Arguments> all = List.of(
+                Arguments.of(100_000, 16, 8000), Arguments.of(500_000, 16, 1000), Arguments.of(1_500_000, 100, 101));
+        return Effort.of(all.subList(0, 1), all);
     }
 }

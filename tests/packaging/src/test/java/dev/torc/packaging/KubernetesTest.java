@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -55,6 +56,7 @@ class KubernetesTest {
                 .containsExactly("plain-a", "plain-a", "plain-b", "plain-b", "plain-large", "plain-large");
     }
 
+    @Nightly
     @Test
     void podsWithAllFeaturesSpreadOverZonesAndTheirMachines() throws Exception {
         for (String zone : List.of("a", "b", "c")) {
@@ -117,6 +119,7 @@ class KubernetesTest {
         assertThat(secret("default")).isEqualTo(first);
     }
 
+    @Nightly
     @Test
     void aSyncKeepsThePasswordsThatTheReleasedChartHasRendered() throws Exception {
         namespace("synced");

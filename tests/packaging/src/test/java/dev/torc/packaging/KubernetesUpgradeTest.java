@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -75,6 +76,7 @@ class KubernetesUpgradeTest {
     }
 
     /** Such a pod stays ready while it hands over. The first install is that of Helm 3, without a server-side apply. */
+    @Nightly
     @Test
     void anUpgradeFromTheReleasedChartWaitsForAPodThatIsDrained() throws Exception {
         install("drained", Chart.RELEASED, "--server-side=false");
@@ -104,6 +106,7 @@ class KubernetesUpgradeTest {
         awaitStandstill("ready: shop-torc-managers-1, shop-torc-managers-2, shop-torc-managers-3.");
     }
 
+    @Nightly
     @Test
     void allPodsComeBackTogetherWithoutTheUpdater() throws Exception {
         install("restarted", Chart.FOLDER);
@@ -115,6 +118,7 @@ class KubernetesUpgradeTest {
         awaitReplaced(PODS.toArray(String[]::new));
     }
 
+    @Nightly
     @Test
     void theManualsStepLetsAServerSideApplyUpgradeTheReleasedChart() throws Exception {
         install("applied", Chart.RELEASED, "--server-side=true");

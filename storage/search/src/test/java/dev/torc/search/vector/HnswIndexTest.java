@@ -3,6 +3,7 @@ package dev.torc.search.vector;
 import static dev.torc.search.schema.FieldType.Algorithm.HNSW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.search.schema.Deadline;
@@ -27,7 +28,8 @@ class HnswIndexTest {
     @ParameterizedTest
     @EnumSource
     void findsNearlyAllNeighboursInAnyData(Shape shape) {
-        for (Metric metric : Metric.values()) {
+        List<Metric> all = List.of(Metric.values());
+        for (Metric metric : Effort.of(List.of(all.get(shape.ordinal() % all.size())), all)) {
             try (Trial trial = new Trial(HNSW, metric, shape).fill(3_500)) {
                 trial.shuffledDocuments().subList(0, 500).forEach(trial::remove);
                 trial.checkGraph();

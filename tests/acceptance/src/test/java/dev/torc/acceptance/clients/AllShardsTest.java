@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.transport.TestCertificates;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -137,6 +138,7 @@ class AllShardsTest {
         }
     }
 
+    @Nightly
     @Test
     void linksMayBeEncrypted() throws Exception {
         TestCertificates certificates = TestCertificates.shared();
@@ -168,6 +170,7 @@ class AllShardsTest {
         }
     }
 
+    @Nightly
     @Test
     void aShardThatChangesItsPrimaryMeanwhileIsWaitedFor() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes()) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.proxy.ProxyServer;
@@ -83,6 +84,7 @@ class SearchBesideTrafficTest {
         }
     }
 
+    @Nightly
     @Test
     void aRestartedServerAndItsNewReplicaGiveNoShortListWhileTheyBuild(@TempDir Path other) throws IOException {
         try (RunningServer server = TestedTorc.inThisJvm(home, PATIENT);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.client.Cache;
 import dev.torc.client.Torc;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What caches rely on, in a cluster of two shards, one of which loses its primary's process. */
-@Large
+@Nightly
 class CachesOverFailoversTest {
     private static final int KEYS = 4;
 

@@ -185,6 +185,7 @@ class ClusterFaultsTest {
         }
     }
 
+    @Nightly
     @Test
     void everythingComesBackAfterAllProcessesWereKilled() throws Exception {
         cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);

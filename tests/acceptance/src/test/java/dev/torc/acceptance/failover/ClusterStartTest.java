@@ -8,6 +8,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ class ClusterStartTest {
     }
 
     /** Clients end, or drop all their connections, if CLUSTER SLOTS is empty. */
+    @Nightly
     @Test
     void aNodeKnowsItsClusterWhileNoManagerRuns(@TempDir Path home) throws Exception {
         try (TestCluster cluster = new TestCluster(home, 1, false)) {

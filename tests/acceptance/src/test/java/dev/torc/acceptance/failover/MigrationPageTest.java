@@ -3,7 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.sync.SyncCommand;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Plays docs/migration.md: from a Redis server that is in use to a Torc cluster, and back. */
-@Large
+@Nightly
 class MigrationPageTest {
     private static final int KEYS = 2_000;
     private static final List<String> SWITCH = List.of("--switch", "60");

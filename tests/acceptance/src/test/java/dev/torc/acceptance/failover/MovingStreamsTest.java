@@ -3,7 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.clients.PatientJedis;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import redis.clients.jedis.params.XReadGroupParams;
 import redis.clients.jedis.resps.StreamEntry;
 
 /** Streams move to another shard while a group reads them: it gets every entry, and none twice. */
-@Large
+@Nightly
 class MovingStreamsTest {
     private static final int STREAMS = 12;
     private static final String GROUP = "group";

@@ -7,6 +7,7 @@ import dev.torc.acceptance.Build;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.peers.Directories;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
@@ -71,6 +72,7 @@ class RestoredManagersTest {
     }
 
     /** Without its identity file, the manager cannot recognize the copy, as with a restored disk image. */
+    @Nightly
     @Test
     void anOperatorChoosesBetweenDivergedNodes() throws Exception {
         try (TestCluster cluster = new TestCluster(home, new Shape(1, 1, 1, false, false), DURABLE)) {

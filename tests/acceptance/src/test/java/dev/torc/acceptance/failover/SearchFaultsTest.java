@@ -144,6 +144,7 @@ class SearchFaultsTest {
         assertThat(errors).as("the cluster is at rest").hasSize(before);
     }
 
+    @Nightly
     @Test
     void noEntryIsMissedOrDoubledWhileSlotsMove() throws Exception {
         searchDuring(true, () -> {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -191,6 +192,7 @@ class UsersAndFunctionsTest {
         assertThat(asAdmin(primary, "FUNCTION", "DELETE", "queued")).isEqualTo("+OK");
     }
 
+    @Nightly
     @Test
     void aSpareHasTheUsersOfItsCluster() throws Exception {
         try (RespConnection stranger = connect(sparePort)) {
@@ -205,6 +207,7 @@ class UsersAndFunctionsTest {
         assertThat(asAdmin(primary(1), "ACL", "USERS")).doesNotContain("guest", "eve");
     }
 
+    @Nightly
     @Test
     void withoutManagersANodeKeepsItsCopyAndOneWithoutACopyLetsNobodyIn() throws Exception {
         int replica = cluster.members(1).getLast();

@@ -230,6 +230,7 @@ class WholeDatabasesTest {
         }
     }
 
+    @Nightly
     @Test
     void aClientHearsOfChangesAndOfTheMoveOfItsDatabase() throws IOException {
         try (RespConnection reader = connect(proxy.port(), 21);
@@ -246,6 +247,7 @@ class WholeDatabasesTest {
         }
     }
 
+    @Nightly
     @Test
     void waitAofCountsTheDisksOfTheShardsThatWereWrittenTo() throws IOException {
         int slow = 1 - shardOf(21);
@@ -271,6 +273,7 @@ class WholeDatabasesTest {
         }
     }
 
+    @Nightly
     @Test
     void backupsAndSyncCarryEveryKey() throws Exception {
         String url = TestCluster.HOST + ":" + cluster.clientPorts().getFirst();

@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.server.RunningServer;
@@ -135,6 +136,7 @@ class SsdServerTest {
         assertThat(figure(server, "ssd_blocking_reads")).isZero();
     }
 
+    @Nightly
     @Test
     void threadsReadWhereTheTransportCannot() throws IOException {
         RespConnection server = withSsd("one", "transport netty");
@@ -242,6 +244,7 @@ class SsdServerTest {
         assertThat(present(start("one"), SsdValues::value)).hasSize(KEYS);
     }
 
+    @Nightly
     @Test
     void replicasDecideForThemselvesWhereValuesLie() throws IOException {
         RespConnection primary = withSsd("primary");

@@ -12,6 +12,7 @@ import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Partition;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** When a budget that clients share is full, the client that takes the most gives way, and INFO counts it. */
 @Large
@@ -47,6 +48,14 @@ class GreedyClientsTest {
     private final Client modest = commands.client();
     private final List<Client> greedy = new ArrayList<>();
     private long ids = 1_000_000;
+
+    static List<Greed> greeds() {
+        return Effort.of(List.of(Greed.RECONNECTS, Greed.MANY_CONNECTIONS_ELSEWHERE), List.of(Greed.values()));
+    }
+
+    static List<Greed> lastingGreeds() {
+        return greeds().stream().filter(how -> how != Greed.RECONNECTS).toList();
+    }
 
     @BeforeEach
     void describe() {
@@ -137,7 +146,7 @@ class GreedyClientsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("greeds")
     void aModestClientKeepsItsLeasesAndGetsNewOnes(Greed how) {
         List<String> keys =
                 Stream.of("a", "b", "c").map(key -> name(key, 60_000)).toList();
@@ -237,7 +246,7 @@ class GreedyClientsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECONNECTS")
+    @MethodSource("lastingGreeds")
     void aModestClientWatchesKeysAndTheGreedyOnesTransactionFails(Greed how) {
         fill(how, 64, i -> words("watch", name(i, MB / 4)));
 
@@ -284,7 +293,7 @@ class GreedyClientsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECONNECTS")
+    @MethodSource("lastingGreeds")
     void aModestClientSubscribesAndTheGreedyOneIsClosed(Greed how) {
         fill(how, 128, i -> words("subscribe", name(i, MB / 4)));
 
@@ -294,7 +303,7 @@ class GreedyClientsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECONNECTS")
+    @MethodSource("lastingGreeds")
     void aModestClientTracksAPrefixAndTheGreedyOneIsClosed(Greed how) {
         fill(how, 32, i -> words("client", "tracking", "on", "bcast", "prefix", name(i, MB / 4)), "hello", "3");
 
@@ -317,7 +326,7 @@ class GreedyClientsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("greeds")
     void aModestClientKeepsItsTrackedKeys(Greed how) {
         track(5_000);
         IntStream.range(0, 50).forEach(i -> commands.run("get", "mine" + i));
@@ -381,7 +390,7 @@ class GreedyClientsTest {
     // ---- scripts
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("greeds")
     void aModestClientKeepsItsScript(Greed how) {
         String digest = commands.run("script", "load", "return 7").split("\r\n", -1)[1];
 
@@ -394,7 +403,7 @@ class GreedyClientsTest {
     // ---- patterns
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("greeds")
     void aModestClientInvalidatesAPatternWhileManyWait(Greed how) {
         commands.run("set", "mine:1", "v");
         int few = how == Greed.MANY_CONNECTIONS ? 50 : 1;
