@@ -16,7 +16,7 @@ from .machines import call, cluster, memory_mb, start_haproxy, start_with_sentin
 from .paced import Client
 from .production import CONNECTIONS, DEPTH, FILL_KEYS, FULL_CACHE, LAST_WRITES_S, Workload, pipelines, process_times_s
 from .report import machine, medians, say, table
-from .resp import Connection
+from .resp import Connection, ServerError
 from .server import KINDS, Kind, kinds
 from .tls import Certificate
 
@@ -48,6 +48,7 @@ class ThreeMachines:
     """A running deployment, which `stack` stops. `nodes` and `routes` are ports, with the primary's first."""
 
     def __init__(self, stack: ExitStack, name: str, size: Size, certificate: Certificate | None) -> None:
+        self.name = name
         self.tls = certificate and certificate.client
         settings = FULL_CACHE | ({} if size.is_full else {"auto-aof-rewrite-percentage": 0})
         lines = [f"{setting} {value}" for setting, value in settings.items()]
@@ -129,10 +130,17 @@ class Loads:
     def __init__(self, stack: ExitStack, target: ThreeMachines, size: Size, rate: int) -> None:
         self.target, self.size, self.rate = target, size, rate
         self.workload = Workload()
+        self.rejected_writes = 0
         self.clients = {
-            port: stack.enter_context(Client(port, CONNECTIONS, target.tls, [target.password]))
+            port: stack.enter_context(Client(port, CONNECTIONS, target.tls, [target.password], self._on_error))
             for port in target.routes
         }
+
+    def _on_error(self, error: str) -> None:
+        """Valkey counts its buffers as used memory, so it can reject writes although it may evict."""
+        if self.target.name != "valkey" or not error.startswith("OOM "):
+            raise ServerError(f"{self.target.name}: {error}")
+        self.rejected_writes += 1
 
     def fill(self) -> None:
         self.clients[self.target.routes[0]].saturate(pipelines(self.workload.fill(self.size.keys)), DEPTH)
@@ -247,6 +255,8 @@ def _measure(stack: ExitStack, target: ThreeMachines, size: Size, chosen) -> dic
     used_s = sum(process_times_s(pid)[0] - start for pid, start in before.items())
     record("idle CPU per machine, % of a core", 100 * used_s / size.idle_s / len(target.machines))
     record("idle memory per empty machine, MB", empty_mb)
+    if loads.rejected_writes:
+        print(f"{TITLES[target.name]} rejected {loads.rejected_writes:,} writes with OOM.\n")
     return column
 
 
