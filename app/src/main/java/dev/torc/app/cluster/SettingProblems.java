@@ -34,9 +34,11 @@ final class SettingProblems {
     private final List<Problem> problems = new ArrayList<>();
     private final List<Finding> smallNodes = new ArrayList<>();
     private final Map<String, String> clusterWide;
+private final List<NodeSettings> nodes;
 
     SettingProblems(Topology topology, List<NodeSettings> nodes) {
-        clusterWide = clusterWide(nodes);
+        this.nodes = nodes;
+clusterWide = clusterWide(nodes);
         Set<String> names = new TreeSet<>(SCOPE.equalInShard());
         names.addAll(clusterWide.keySet());
         for (Shard shard : topology.shards()) {
@@ -165,7 +167,11 @@ final class SettingProblems {
         return report.with(smallNodes);
     }
 
-    List<String> lines() {
+    List<NodeSettings> nodes() {
+return nodes;
+}
+
+List<String> lines() {
         return problems.stream()
                 .flatMap(problem -> Stream.of("", problem.shard + ": " + problem.message, "  " + problem.remedy))
                 .toList();

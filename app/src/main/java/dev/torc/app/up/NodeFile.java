@@ -22,7 +22,7 @@ record NodeFile(UpOptions options, UpDirectory directory) {
                 %s""".formatted(
                         wiring,
                         plan.sizedSettings().memory.maxMemory.defaultValue(),
-                        plan.nodeBuffers(),
+                        plan.nodeBuffers() + (options.hasLocalReads ? "\nlocal-reads yes" : ""),
                         String.join("\n", options.nodeSettings)));
     }
 }

@@ -35,7 +35,7 @@ final class FaultRounds implements AutoCloseable {
     private int undecided;
 
     /** @param isStrict whether writes wait for a replica and for the disks, so that nothing may be lost */
-    FaultRounds(Path home, boolean isStrict, long seed) throws Exception {
+    FaultRounds(Path home, boolean isStrict, boolean hasLocalReads, long seed) throws Exception {
         this.isStrict = isStrict;
         this.random = new Random(seed);
         System.out.println(
@@ -45,7 +45,10 @@ final class FaultRounds implements AutoCloseable {
         if (isStrict) {
             settings.addAll(List.of("--min-replicas-to-ack", "1", "--appendfsync", "always"));
         }
-        cluster = new TestCluster(home, SHAPE, settings.toArray(String[]::new));
+        if (hasLocalReads) {
+settings.addAll(List.of("--local-reads", "yes"));
+}
+cluster = new TestCluster(home, SHAPE, settings.toArray(String[]::new));
     }
 
     /** Each fault alone, in a random order. */

@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.peers.Nightly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
@@ -53,7 +54,7 @@ class RandomFaultsTest {
         List<String> rows = new ArrayList<>();
         List<String> wrong = new ArrayList<>();
         for (boolean isStrict : PAIRS == 0 ? new boolean[] {true} : new boolean[] {true, false}) {
-            try (FaultRounds faults = new FaultRounds(isStrict ? strict : asynchronous, isStrict, seed)) {
+            try (FaultRounds faults = new FaultRounds(isStrict ? strict : asynchronous, isStrict, false, seed)) {
                 if (PAIRS > 0) {
                     faults.playEach();
                 }
@@ -73,4 +74,20 @@ class RandomFaultsTest {
         }
         assertThat(wrong).isEmpty();
     }
+
+@Nightly
+@Test
+void readsAtAllNodesAreLinearizableWithLocalReads(@TempDir Path home) throws Exception {
+long seed = Long.getLong("torc.seed", PAIRS == 0 ? SHORT_SEED : System.nanoTime());
+try (FaultRounds faults = new FaultRounds(home, true, true, seed)) {
+if (PAIRS > 0) {
+faults.playEach();
+}
+for (int i = 0; i < Math.max(PAIRS, 2); i++) {
+faults.playPair();
+}
+System.out.println(faults.row());
+assertThat(faults.wrong()).isEmpty();
+}
+}
 }

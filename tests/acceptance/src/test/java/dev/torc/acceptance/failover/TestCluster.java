@@ -265,7 +265,11 @@ public class TestCluster implements AutoCloseable {
 
     // ---- faults
 
-    Shape shape() {
+    boolean hasLocalReads() {
+return settings.contains("--local-reads");
+}
+
+Shape shape() {
         return shape;
     }
 

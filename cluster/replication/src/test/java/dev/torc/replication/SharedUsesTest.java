@@ -1,0 +1,36 @@
+package dev.torc.replication;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+/** The nodes of a shard that is short of memory learn which keys the others serve. */
+class SharedUsesTest {
+    private static final String[] COUNTING = {"maxmemory-policy allkeys-lfu", "lfu-log-factor 0", "lfu-decay-time 0"};
+
+    @Test
+    void aReadAtAnyNodeCountsAtAllOthers(@TempDir Path directory) throws IOException {
+        try (Node primary = new Node(directory, "primary", COUNTING);
+                Node one = new Node(directory, "one", COUNTING);
+                Node two = new Node(directory, "two", COUNTING)) {
+            one.follow(primary);
+            two.follow(primary);
+            primary.ask("debug populate 4000 key 1000");
+            primary.ask("config set maxmemory " + Long.parseLong(primary.info("used_memory")) * 5 / 4);
+            FollowTest.awaitTrue(() -> one.digest() == primary.digest() && two.digest() == primary.digest() && one.isLinked() && two.isLinked());
+            String unread = primary.ask("object freq key:0");
+
+            FollowTest.awaitTrue(() -> {
+                primary.ask("incr writes");
+                one.ask("get key:1");
+                primary.ask("get key:2");
+                return !primary.ask("object freq key:1").equals(unread)
+                        && !two.ask("object freq key:1").equals(unread)
+                        && !two.ask("object freq key:2").equals(unread);
+            });
+
+            assertThat(two.ask("object freq key:0")).isEqualTo(unread);
+        }
+    }
+}
