@@ -41,6 +41,7 @@ nav:
           - torc up: operations.md
           - Separate services: separate-services.md
           - Kubernetes: kubernetes.md
+          - Local reads: local-reads.md
           - Standalone replicas: replication.md
           - Regions: regions.md
           - Security: security.md
