@@ -1,5 +1,6 @@
 package dev.torc.server.hosting;
 
+import dev.torc.transport.EventLoop;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.transport.Connection;
 import dev.torc.transport.HandlerFactory;
@@ -15,7 +16,10 @@ public interface LocalHosting {
     /** Opens a session that runs in the turns of a connection, whose handler must be a {@link SessionCarrier}. */
     SessionHost open(Connection carrier, Opening opening, SessionPort port);
 
-    /** Whether the caller stands in for an event loop that a script holds up, so that no task of that loop runs. */
+    /** Creates the reader of an event loop, on its thread. */
+LocalReader newReader(EventLoop loop);
+
+/** Whether the caller stands in for an event loop that a script holds up, so that no task of that loop runs. */
     boolean isStandingIn();
 
     /** Returns the scripts that may hold up the event loops. */

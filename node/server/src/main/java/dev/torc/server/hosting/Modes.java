@@ -23,7 +23,9 @@ public final class Modes {
     /** The modes whose client is disconnected when its session is lost. */
     public static final int IRRECOVERABLE = SUBSCRIBED | OBSERVING | MUTED | DOWNLOADING;
 
-    private Modes() {}
+    public static final int ANY = ~0;
+
+private Modes() {}
 
     public static int of(Client client) {
         return (WatchedKeys.of(client) != null ? WATCHING : 0)

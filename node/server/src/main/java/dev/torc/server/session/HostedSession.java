@@ -184,7 +184,7 @@ final class HostedSession implements SessionHost, Connection {
             report();
             if (session.wantsClose() || hosted.mustDisconnect()) {
                 end();
-            } else if (mayDepart) {
+            } else if (mayDepart && !session.pushes.hasUncommitted()) {
                 depart();
             } else if (hosted.isStranded()) {
                 recall();

@@ -1,5 +1,6 @@
 package dev.torc.server.session;
 
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
@@ -66,6 +67,7 @@ final class LoopContext {
     private final @Nullable LoopClock clock;
     final LoopLog log;
     final HeldReplies held;
+final CommitFence fence;
     final TurnWrites writes;
     final ReplicaMisses misses;
     private RequestLimits limits = RequestLimits.DEFAULT;
@@ -102,6 +104,9 @@ final class LoopContext {
         this.writes = TurnWrites.of(call);
         this.misses = ReplicaMisses.of(call);
         persistence.onSynced(held::moved);
+this.fence = new CommitFence(this);
+persistence.onSynced(fence::moved);
+LocalReads.of(server).onCommit(fence::moved);
         this.dispatcher = new Dispatcher(server, call, stats, log);
         this.batch = new Batch(server, call, dispatcher, stats);
     }

@@ -57,7 +57,7 @@ class Session implements ConnectionHandler, ClientConnection {
     final Connection connection;
     final Client client;
     final Output output;
-    private final PushWriter pushes;
+    final PushWriter pushes;
     final Input input;
 
     /** What is to be sent before the {@link #output}, or null if there is nothing. */
@@ -78,8 +78,8 @@ class Session implements ConnectionHandler, ClientConnection {
 
     private boolean held;
 
-    /** How many turns' replies wait until this replica's primary has counted their misses. */
-    private int turnsForPrimary;
+    /** How many events the output waits for: that the primary has counted misses, or has committed changes. */
+    private int outputHolds;
 
     boolean moreToRun;
     boolean broken;
@@ -252,7 +252,8 @@ class Session implements ConnectionHandler, ClientConnection {
         long after = Math.max(context.log.replyPosition(), elsewhere);
         moreToRun |= client.isStopped();
         long seen = context.log.takeUnsafeSeen();
-        boolean wroteUnsafe = after > before && !context.log.mayTellOf(after);
+        // A blocked command may have been served in an earlier turn of this same loop.
+boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE && context.log.hasReadLeases()) && !context.log.mayTellOf(after);
         long copied = context.writes.end(client) ? context.held.askSuccessors() : Long.MIN_VALUE;
         long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
         if (until > Long.MIN_VALUE && !broken) {
@@ -262,15 +263,15 @@ class Session implements ConnectionHandler, ClientConnection {
             context.held.add(this, copied > Long.MIN_VALUE);
         }
         if (context.misses.any()) {
-            awaitPrimary(context.misses.tellPrimary());
+            holdOutputUntil(context.misses.tellPrimary());
         }
         return done;
     }
 
-    private void awaitPrimary(CompletableFuture<?> told) {
-        turnsForPrimary++;
+    void holdOutputUntil(CompletableFuture<?> told) {
+        outputHolds++;
         var _ = told.thenRun(() -> onLoop(() -> {
-            turnsForPrimary--;
+            outputHolds--;
             if (!broken) {
                 connection.wake();
             }
@@ -278,7 +279,7 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     boolean holdsReplies() {
-        return held || turnsForPrimary > 0;
+        return held || outputHolds > 0;
     }
 
     long heldUntil() {
@@ -333,6 +334,7 @@ class Session implements ConnectionHandler, ClientConnection {
         heldFrom = output.mark();
         long seen = client.isUnblocked() ? context.dispatcher.goOn(client, context.nowMs()) : Long.MIN_VALUE;
         pushes.writeBehindReply();
+pushes.holdInOutput();
         return seen;
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.server.session;
 
+import dev.torc.server.hosting.LocalReader;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
@@ -92,7 +93,12 @@ public final class SessionFactory implements HandlerFactory, LocalHosting {
     }
 
     @Override
-    public void divert(int port, HandlerFactory handlers) {
+    public LocalReader newReader(EventLoop loop) {
+return new PortReader(context(loop));
+}
+
+@Override
+public void divert(int port, HandlerFactory handlers) {
         diverted.put(port, handlers);
     }
 

@@ -88,7 +88,11 @@ final class RequestQueue {
     /** The last message that waits behind a request, or null if none does. */
     private @Nullable ClientRequest lastMessage;
 
-    private int toRepeat;
+    /** Numbers of unanswered requests that {@link ClientRequest#leadsReads}, and that have tried a replica. */
+private int leadingReads;
+
+private int atReplicas;
+private int toRepeat;
     private boolean pausing;
     private boolean muted;
     private boolean gone;
@@ -117,7 +121,22 @@ final class RequestQueue {
         return writes > 0;
     }
 
-    Freshness freshness() {
+    /** Whether a read at a replica could overtake one of the client's writes. */
+boolean hasWritesAhead() {
+return leadingReads > 0;
+}
+
+/** Whether a write could overtake one of the client's reads. */
+boolean hasReadsAtReplicas() {
+return atReplicas > 0;
+}
+
+void sentToReplica(ClientRequest request) {
+atReplicas += request.hasTriedReplica ? 0 : 1;
+request.hasTriedReplica = true;
+}
+
+Freshness freshness() {
         return freshness;
     }
 
@@ -188,6 +207,8 @@ final class RequestQueue {
         writes += mayWrite(request) ? 1 : 0;
         if (!request.readOnly && request.group != ClientRequest.ANY_GROUP) {
             loadWait.writes();
+request.leadsReads = true;
+leadingReads++;
         }
         if (request.demandsFreshness) {
             freshness.asked();
@@ -301,7 +322,14 @@ final class RequestQueue {
                 own.close(); // a node that has become a replica closes it too
             }
         }
-        if (isError) {
+        if (request.replica != null && error != null && error.asking() && wantsRepeat(request)) {
+// With local-reads, a healthy replica leaves single reads to its primary.
+request.needsPrimary = true;
+request.redirect = error.elsewhere();
+repeat(request, error.forClient());
+return;
+}
+if (isError) {
             if (error != null || request.sawPassingError) {
                 loop.replicaReads().failed(request, Memory.toLatin1(address + 1, length - 3), loop.nowNs());
             }
@@ -496,6 +524,8 @@ final class RequestQueue {
             underWay--;
         }
         request.state = State.DONE;
+leadingReads -= request.leadsReads ? 1 : 0;
+atReplicas -= request.hasTriedReplica ? 1 : 0;
         loadWait.answered(request, address, length);
         request.release();
         if (request.written != null && mayWrite(request)) {

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.server.hosting.LocalReader;
 import dev.torc.proxy.link.SessionLinks;
 import dev.torc.proxy.link.SessionUser;
 import dev.torc.proxy.resp.CommandWords;
@@ -26,6 +27,7 @@ final class SessionRoutes {
     private @Nullable NodeAddress primary;
     private @Nullable NodeAddress former;
     private long movedNs;
+private @Nullable LocalReader reader;
 
     SessionRoutes(ClientLoop loop) {
         this.loop = loop;
@@ -63,7 +65,18 @@ final class SessionRoutes {
         return links.open(node, opening, user);
     }
 
-    boolean isHomeLocal() {
+    /** Returns the replica in this process if it may answer reads, or else null. */
+@Nullable LocalReader reader() {
+if (!(loop.proxy().localNode() instanceof LocalHosting local) || local.isStandingIn()) {
+return null;
+}
+if (reader == null) {
+reader = local.newReader(loop.eventLoop());
+}
+return reader.isOn() ? reader : null;
+}
+
+boolean isHomeLocal() {
         return primary != null
                 && loop.proxy().localNode() instanceof LocalHosting local
                 && local.isAt(primary.host(), primary.port());

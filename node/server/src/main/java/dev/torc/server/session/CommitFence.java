@@ -1,0 +1,87 @@
+package dev.torc.server.session;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.Objects;
+import java.util.ArrayDeque;
+import dev.torc.commands.call.environment.ReplyGate;
+import dev.torc.commands.feature.cluster.LeasedCopy;
+import dev.torc.commands.feature.cluster.LocalReads;
+import org.jspecify.annotations.Nullable;
+/**
+ * Tells when the changes that precede a message are committed, so that its receiver finds them at every replica. The
+ * messages of one turn share a round. One per event loop.
+ */
+final class CommitFence {
+    private record Round(BooleanSupplier isCommitted, long startNs, CompletableFuture<Boolean> passed) {}
+
+    private final LoopContext context;
+    private final LocalReads reads;
+    private final ArrayDeque<Round> rounds = new ArrayDeque<>();
+    private @Nullable CompletableFuture<Boolean> next;
+    private volatile boolean isWaiting;
+
+    CommitFence(LoopContext context) {
+        this.context = context;
+        this.reads = LocalReads.of(context.server);
+    }
+
+    boolean isNeeded() {
+        return reads.copy() != null || context.log.hasReadLeases();
+    }
+
+    /** Returns a future that completes on this loop when all changes that have begun by now are committed. */
+    CompletableFuture<?> pass() {
+        CompletableFuture<Boolean> passed = next;
+        if (passed == null) {
+            passed = new CompletableFuture<>();
+            next = passed;
+            onLoop(this::begin);
+        }
+        return passed;
+    }
+
+    /** A command sends its messages before its changes have a position, so all running commands must end first. */
+    private void begin() {
+        CompletableFuture<Boolean> passed = Objects.requireNonNull(next);
+        next = null;
+        var _ = context.busyLoops.allHaveTurned().thenRun(() -> onLoop(() -> {
+            rounds.add(new Round(commitOfAll(), context.server.nanoTime(), passed));
+            isWaiting = true;
+            release();
+        }));
+    }
+
+    private BooleanSupplier commitOfAll() {
+        if (reads.copy() instanceof LeasedCopy copy) {
+            long end = copy.end();
+            return () -> copy.isCommitted(end);
+        }
+        long end = context.log.endOfAll();
+        return () -> context.server.replication().gate().isSafe(end);
+    }
+
+    /** Called from any thread when the commit position may have moved, and ten times a second. */
+    void moved() {
+        if (isWaiting) {
+            onLoop(this::release);
+        }
+    }
+
+    private void release() {
+        while (rounds.peek() instanceof Round first
+                && (first.isCommitted.getAsBoolean() || context.server.nanoTime() - first.startNs > ReplyGate.READ_LEASE_WAIT_NS)) {
+            rounds.remove().passed.complete(true);
+        }
+        isWaiting = !rounds.isEmpty();
+    }
+
+    private void onLoop(Runnable task) {
+        try {
+            context.loop.execute(task);
+        } catch (RejectedExecutionException e) {
+            isWaiting = false; // the loop has ended, and its sessions with it
+        }
+    }
+}
