@@ -61,6 +61,14 @@ public interface ConnectionHandler {
     }
 
     /**
+     * Whether to finish the received requests of a peer that has reset the connection, as one does by closing it with
+     * replies unread. If so, the transport treats the reset as a half close, and discards the output. Asked repeatedly.
+     */
+    default boolean outlivesPeer() {
+        return false;
+    }
+
+    /**
      * Returns the address of the first contiguous piece of output. Valid until the next call to any handler of this
      * loop.
      */

@@ -187,6 +187,20 @@ class EndingsTest {
     }
 
     @Test
+    void requestsRunAlthoughTheirPeerHasGone() throws IOException {
+        try (LineServer server = new LineServer(kind, 1)) {
+            server.budget(10);
+            Peer peer = server.connect();
+            assertThat(peer.ask("echo ready")).isEqualTo("ready");
+            LineHandler handler = server.handlers().iterator().next();
+            server.whileHeld(
+                    () -> peer.send("echo 1234\n".repeat(1000)).channel().close());
+            awaitNoConnections(server);
+            assertThat(handler.executed).hasValue(1001);
+        }
+    }
+
+    @Test
     void survivesThousandsOfQuickConnects() throws IOException {
         try (LineServer server = new LineServer(kind, 2)) {
             Listener listener = server.listen("127.0.0.1");

@@ -285,6 +285,12 @@ final class LineHandler implements ConnectionHandler {
     }
 
     @Override
+    public boolean outlivesPeer() {
+        checkCaller();
+        return true;
+    }
+
+    @Override
     public long outputAddress() {
         checkCaller();
         return source().address();

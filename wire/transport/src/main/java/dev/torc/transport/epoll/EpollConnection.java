@@ -188,8 +188,12 @@ final class EpollConnection implements Connection {
         if (n == 0) {
             state |= ENDED;
         } else if (n != -Libc.EAGAIN && n != -Libc.EINTR) {
-            state |= BROKEN;
+            state |= outlives(n, h) ? ENDED : BROKEN;
         }
+    }
+
+    private static boolean outlives(int error, ConnectionHandler h) {
+        return (error == -Libc.EPIPE || error == -Libc.ECONNRESET) && h.outlivesPeer();
     }
 
     /** Sends output, and decides what the connection waits for next. */
@@ -242,7 +246,8 @@ final class EpollConnection implements Connection {
 
     /** Whether the connection can be dropped: the peer has gone, or it has ended its side and no reply is due. */
     private boolean isDeserted(boolean output, ConnectionHandler h) {
-        return (state & HUNG_UP) != 0 || (state & LAST_INPUT) != 0 && !output && !h.owesReply(true);
+        return (state & HUNG_UP) != 0 && !h.outlivesPeer()
+                || (state & LAST_INPUT) != 0 && !output && !h.owesReply(true);
     }
 
     private void pollForRoom(boolean full) {
@@ -267,6 +272,9 @@ final class EpollConnection implements Connection {
                 }
             } else if (n == -Libc.EAGAIN) {
                 return false;
+            } else if (outlives(n, h)) {
+                h.sent(wanted);
+                budget -= wanted;
             } else if (n != -Libc.EINTR) {
                 state |= BROKEN;
                 return true;

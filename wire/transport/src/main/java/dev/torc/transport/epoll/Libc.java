@@ -22,6 +22,8 @@ import java.lang.invoke.MethodHandle;
  * <p>Functions return what C's return, and {@code -errno} where C's return -1.
  */
 final class Libc {
+    static final int EPIPE = 32;
+    static final int ECONNRESET = 104;
     static final int EINTR = 4;
     static final int EAGAIN = 11;
     static final int ENOMEM = 12;

@@ -55,6 +55,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     private static final int ENDING = 1 << 5;
     /** A turn of the connection is running. */
     private static final int IN_TURN = 1 << 6;
+    /** The peer has gone, so all output is discarded. */
+    private static final int HUNG_UP = 1 << 7;
 
     private final NettyLoop loop;
     private final Channel channel;
@@ -112,6 +114,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
         handler = opened;
         loop.opened(this);
+        channel.config().setAutoClose(false); // input stays readable after a failed write
         channel.config().setAutoRead(opened.wantsRead());
     }
 
@@ -219,6 +222,11 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
         if (cause instanceof IOException) {
             LOG.debug("Connection from {} lost", remoteAddress(), cause);
+            if ((state & ENDING) == 0 && handler != null && handler.outlivesPeer()) {
+                state |= HUNG_UP | ENDED;
+                enqueue();
+                return;
+            }
         } else {
             LOG.error("Connection {} closed: error in its pipeline", remoteAddress(), cause);
         }
@@ -339,6 +347,10 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
         boolean buffered = !ending && h.wantsTurn();
         boolean wanting = !ending && !buffered && (state & DRAINING) == 0 && h.wantsRead();
+        if ((state & HUNG_UP) != 0 && !(h.outlivesPeer() && (output || buffered || wanting || h.owesReply(true)))) {
+            abortTurn();
+            return;
+        }
         boolean unread = backlog != null && !backlog.isEmpty();
         boolean inputOver = (state & DRAINING) != 0 || ((state & ENDED) != 0 && !unread);
         if (inputOver && !output && !buffered && !h.owesReply((state & ENDED) != 0)) {
@@ -374,11 +386,12 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
             copyIn(h.outputAddress(), output, n);
             h.sent(n);
             unsentBytes = n;
-            context().writeAndFlush(output).addListener(_ -> chunkIsOut());
+            context().writeAndFlush(output).addListener(write -> chunkIsOut(write.isSuccess()));
         }
     }
 
-    private void chunkIsOut() {
+    private void chunkIsOut(boolean isSent) {
+        state |= isSent ? 0 : HUNG_UP;
         unsentBytes = 0;
         if ((state & (IN_TURN | ENDING | DOOMED)) == 0) {
             enqueue();

@@ -290,6 +290,11 @@ final class TlsConnection implements ConnectionHandler, Connection {
     }
 
     @Override
+    public boolean outlivesPeer() {
+        return handshake == null && handler.outlivesPeer();
+    }
+
+    @Override
     public boolean addTrailer() {
         if (handshake == null) {
             endOutput(scratch);
