@@ -53,6 +53,7 @@ public final class ProxyServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyServer.class);
 
     private static final String THREADS = "torc-proxy";
+    private static final int EXIT_FAILED = 1;
     private static final int BACKLOG = 511;
     private static final int KEEP_ALIVE_SECONDS = 300;
 
@@ -122,6 +123,11 @@ public final class ProxyServer implements AutoCloseable {
         encrypted = listen(settings.tlsPort(), true);
         memcached = listen(settings.memcachedPort(), false);
         sentinel = openSentinel();
+        if (sentinel instanceof Sentinel discovery
+                && tryListen(settings.discovery().replicaPort(), "clients of replicas", "--sentinel-replica-port")
+                        != null) {
+            state.masters(discovery::masterOf);
+        }
         if (node != null && settings.discovery().ownNode() instanceof NodeAddress own) {
             HostedSessions.of(node.state()).portDistance((tlsPort() != 0 ? tlsPort() : port()) - own.port());
         }
@@ -206,27 +212,29 @@ public final class ProxyServer implements AutoCloseable {
         return opened.getFirst();
     }
 
-    /** Returns null if the port is off or unavailable. A real Sentinel may still have it during a migration. */
     private @Nullable Sentinel openSentinel() {
         DiscoverySettings discovery = settings.discovery();
-        boolean tls = tlsPort() != 0;
+        if (!(tryListen(discovery.port(), "Sentinel clients", "--sentinel-port") instanceof Listener listener)) {
+            return null;
+        }
+        int clientPort = tlsPort() != 0 ? tlsPort() : port();
+        return new Sentinel(
+                discovery, listener.port(), clientPort, pages, this::isReady, other -> topology.isDown(other));
+    }
+
+    /** Returns null if the port is off or unavailable. A real Sentinel may still have it during a migration. */
+    private @Nullable Listener tryListen(int port, String clients, String option) {
         try {
-            if (discovery.port() > 0 && discovery.port() == settings.adminPort()) {
+            if (port > 0 && port == settings.adminPort()) {
                 throw new IOException("it is the admin port");
             }
-            return listen(discovery.port(), tls) instanceof Listener listener
-                    ? new Sentinel(
-                            discovery,
-                            listener.port(),
-                            tls ? tlsPort() : port(),
-                            pages,
-                            this::isReady,
-                            other -> topology.isDown(other))
-                    : null;
+            return listen(port, tlsPort() != 0);
         } catch (IOException e) {
             LOG.warn(
-                    "Port {} is unavailable, so Sentinel clients are not served. Free it and restart, or choose another --sentinel-port: {}",
-                    discovery.port(),
+                    "Port {} is unavailable, so {} are not served. Free it and restart, or choose another {}: {}",
+                    port,
+                    clients,
+                    option,
                     e.getMessage());
             return null;
         }
@@ -295,7 +303,7 @@ public final class ProxyServer implements AutoCloseable {
         if (!replaced.hosting().scripts().killSlow()) {
             LOG.error(
                     "This primary was replaced during a script that has written and cannot be stopped. The node exits without the script's writes. Fix the script, or raise the cluster's node timeout");
-            replaced.state().process().halt();
+            Runtime.getRuntime().halt(EXIT_FAILED);
         }
     }
 

@@ -11,7 +11,7 @@ public final class Modes {
     public static final int BLOCKED = 1 << 2;
     public static final int SUBSCRIBED = 1 << 3;
 
-    /** CLIENT TRACKING or MONITOR is on. */
+    /** CLIENT TRACKING or MONITOR is on, or the client receives another's invalidations. */
     public static final int OBSERVING = 1 << 4;
 
     /** CLIENT REPLY suppresses replies, so errors could not tell the client of a loss. */

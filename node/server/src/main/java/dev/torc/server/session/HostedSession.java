@@ -11,6 +11,7 @@ import dev.torc.commands.feature.hosting.Replay;
 import dev.torc.commands.feature.tracking.ClientTracking;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.server.hosting.FrameLink;
 import dev.torc.server.hosting.Login;
 import dev.torc.server.hosting.Modes;
@@ -22,6 +23,7 @@ import dev.torc.server.hosting.SessionPort;
 import dev.torc.transport.Connection;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.SocketInfo;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link Session} for a proxy's client, in the turns of the connection that carries it. To the session it is a
@@ -58,6 +60,7 @@ final class HostedSession implements SessionHost, Connection {
     private boolean isOver;
 
     private boolean isClosed;
+    private byte @Nullable [] farewell;
 
     HostedSession(LoopContext context, Connection carrier, Opening opening, SessionPort port) {
         this.context = context;
@@ -69,13 +72,12 @@ final class HostedSession implements SessionHost, Connection {
         this.reportedOptions = opening.options();
         this.session = new Session(context, this, claimId(reportedOptions.id()), opening.createdMs());
         this.client = session.client;
-        this.hosted = new HostedClient(client, opening.patienceMs(), context.server::nanoTime);
+        this.hosted = new HostedClient(client, opening.patienceMs(), context.server::nanoTime, this::wake);
         all.use();
         client.hosted(hosted);
         if (reportedOptions.id() != 0) {
             hosted.beginReplay();
         }
-        client.active(context.nowMs());
         reportedOptions.applyTo(client);
         logIn(opening.login());
         if (client.db() < 0 || client.db() >= context.server.databases()) {
@@ -97,6 +99,7 @@ final class HostedSession implements SessionHost, Connection {
 
     @Override
     public void logIn(Login login) {
+        client.active(context.nowMs());
         client.authenticated(login.isAuthenticated());
         hosted.isApplication(login.isApplication());
         if (!Users.of(context.server).become(client, login.user())) {
@@ -195,7 +198,9 @@ final class HostedSession implements SessionHost, Connection {
     private void report() {
         BlockedCommand blocked = BlockedCommand.of(client);
         long answers = client.commands() - (blocked != null || hosted.isStranded() ? 1 : 0);
-        int modes = Modes.of(client) | (hosted.isStranded() ? Modes.BLOCKED : 0);
+        int modes = Modes.of(client)
+                | (hosted.isStranded() ? Modes.BLOCKED : 0)
+                | (hosted.isRedirectTarget() ? Modes.OBSERVING : 0);
         if (!owesProgress && answers == reportedAnswers && modes == reportedModes) {
             return;
         }
@@ -263,7 +268,7 @@ final class HostedSession implements SessionHost, Connection {
         boolean isAnswerDue = client.blocked() instanceof PendingCommand blocked
                 ? !blocked.takeOut()
                 : client.admitted() && !client.isInBlockingWait();
-        if (client.snapshotOnly() || client.subscribed() && all.areSubscribersBehind()) {
+        if (client.snapshotOnly() || (client.subscribed() || hosted.isRedirectTarget()) && all.areSubscribersBehind()) {
             end();
         } else if (!isAnswerDue) {
             isOver = true;
@@ -276,6 +281,11 @@ final class HostedSession implements SessionHost, Connection {
     }
 
     private void end() {
+        if (farewell != null) {
+            try (NativeBuffer copy = NativeBuffer.copyOf(farewell)) {
+                port.output(copy.address(), farewell.length);
+            }
+        }
         close();
         port.ended();
     }
@@ -323,6 +333,6 @@ final class HostedSession implements SessionHost, Connection {
 
     @Override
     public void farewell(byte[] bytes) {
-        // A hosted session is never refused before its first request.
+        farewell = bytes;
     }
 }

@@ -122,7 +122,7 @@ final class Input {
         long capacity = Math.max(length, roomFor(length));
         own = context.memory.acquire((int) Math.max(capacity, OWN_BUFFER_MIN));
         if (own == 0) {
-            session.breakOff("network memory is used up");
+            session.breakOffRequest("network memory is used up");
             return;
         }
         ownCapacity = context.memory.capacity(own);
@@ -205,7 +205,7 @@ final class Input {
         long wanted = Math.max(roomFor(waiting), ownCapacity + Math.max(ownCapacity / 4L, OWN_BUFFER_MIN));
         long wider = wanted > Integer.MAX_VALUE - 64 ? 0 : context.memory.acquire((int) wanted);
         if (wider == 0) {
-            session.breakOff("there is no room for its request, " + wanted + " bytes of it");
+            session.breakOffRequest("there is no room for its request, " + wanted + " bytes of it");
             waiting = 0; // room for the transport, which will not read again
             return;
         }

@@ -22,6 +22,7 @@ import dev.torc.store.SsdTier;
 import dev.torc.store.ssd.Fetcher;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +53,9 @@ class Session implements ConnectionHandler, ClientConnection {
     private static final int HASTENED_BYTES = 4 << 20;
 
     private static final int PENDING_BYTES_WHEN_TIGHT = 64 << 10;
+
+    private static final String REQUEST_TOO_LARGE =
+            "-ERR not executed: the request does not fit in the node's buffers; split it, or raise network-memory\r\n";
 
     final LoopContext context;
     final Connection connection;
@@ -536,6 +540,12 @@ class Session implements ConnectionHandler, ClientConnection {
         return holdsReplies() || client.postponedBy() instanceof Wait<?> wait && wait.owesReply();
     }
 
+    /** Requests that would have to wait are dropped, because they could overwrite what the client has since retried. */
+    @Override
+    public boolean outlivesPeer() {
+        return !client.isStopped() && !holdsReplies() && !client.replica();
+    }
+
     void closeIfIdle(long nowMs, long timeoutMs) {
         if (nowMs - client.lastActiveMs() > timeoutMs
                 && !client.monitor()
@@ -552,6 +562,16 @@ class Session implements ConnectionHandler, ClientConnection {
             Activity.of(context.server).count(limit);
             breakOff(reason);
         }
+    }
+
+    /**
+     * Closes the connection for lack of memory. A hosted client has sent its whole request, so it can read an error.
+     */
+    void breakOffRequest(String reason) {
+        if (client.hosted() != null && !broken && outputBytes() == 0) {
+            connection.farewell(REQUEST_TOO_LARGE.getBytes(StandardCharsets.US_ASCII));
+        }
+        breakOff(reason);
     }
 
     /** Closes the connection without sending what waits. */

@@ -93,6 +93,10 @@ class Client implements ConnectionHandler {
     private FairShare.@Nullable Claim unfinished;
 
     private long claimedBytes;
+
+    /** Whether all further input belongs to an {@link OversizedRequest}. */
+    private boolean isDiscarding;
+
     private boolean closing;
     private boolean broken;
 
@@ -200,8 +204,7 @@ class Client implements ConnectionHandler {
         long missing = needed - input.length();
         int wanted = Math.clamp(missing, 1024, Math.max(1024, input.length()));
         if (input.roomLength() == 0 && !input.reserve(wanted)) {
-            breakOff("there is no memory for its request");
-            input.release();
+            rejectInput("there is no memory for its request");
             return LoopMemory.READ_BYTES; // the bytes read here are thrown away
         }
         return input.roomLength();
@@ -213,6 +216,9 @@ class Client implements ConnectionHandler {
             return;
         }
         activity.received(bytes, loop.nowNs());
+        if (isDiscarding) {
+            return;
+        }
         if (queue.isEmpty() && !moreToRun) {
             commandsWhenIdle = activity.commands;
         } else {
@@ -222,7 +228,7 @@ class Client implements ConnectionHandler {
             long from = loop.memory().readAddress();
             int done = execute(from, bytes);
             if (done < bytes && !closing && !input.append(from + done, bytes - done)) {
-                breakOff("there is no memory for its request");
+                rejectInput("there is no memory for its request");
             }
         } else {
             input.added(bytes);
@@ -253,8 +259,24 @@ class Client implements ConnectionHandler {
         if (more < 0) {
             unfinished.keep(bytes);
         } else if (!unfinished.take(more)) {
-            breakOff("its unfinished requests take the most memory");
+            rejectInput("its unfinished requests take the most memory");
         }
+    }
+
+    /** Frees the requests that have not run. The connection closes, after an error if one of them awaits a reply. */
+    private void rejectInput(String reason) {
+        if (input.isEmpty() || isDiscarding || this instanceof MemcachedClient) {
+            breakOff(reason);
+        } else {
+            isDiscarding = true;
+            new OversizedRequest(this, needed - input.length()).skip();
+        }
+        moreToRun = false;
+        input.release();
+        if (transaction.isOpen()) {
+            transaction.discard();
+        }
+        claimUnfinished();
     }
 
     @Override
@@ -501,6 +523,11 @@ class Client implements ConnectionHandler {
     public boolean owesReply(boolean ended) {
         // A client that has gone must not get the element that it waited for: the element would be lost.
         return !(ended && queue.isBlocked()) && (!queue.isEmpty() || moreToRun);
+    }
+
+    @Override
+    public boolean outlivesPeer() {
+        return true;
     }
 
     @Override

@@ -126,7 +126,7 @@ public final class ClientLoop {
         }
         tickedNs = nowNs;
         links.check(nowNs);
-        sessions.links.check(nowNs, sessions.home());
+        sessions.check(nowNs);
         if (hotKeys != null) {
             hotKeys.check();
         }

@@ -27,7 +27,7 @@ final class ClientState {
     /** Whether it has asked to debug its next script. That one is refused, as a node does it. */
     boolean debugsNextScript;
 
-    /** Whether it has logged in as the default tenant with the password of the nodes' default user. */
+    /** Whether it has logged in as the default tenant with the configured password of the nodes. */
     boolean isAdministrator;
 
     private @Nullable Tenant tenant;

@@ -187,7 +187,10 @@ final class Dispatcher {
     }
 
     private @Nullable String refusal(Client client, @Nullable CommandSpec spec) {
-        if (!client.state().isAuthenticated() && (spec == null || !spec.isNoAuth())) {
+        if (!client.state().isAuthenticated()
+                && spec != null
+                && spec.allowsArguments(words.count())
+                && !spec.isNoAuth()) {
             return Errors.NO_AUTH.text();
         }
         if (spec == null) {

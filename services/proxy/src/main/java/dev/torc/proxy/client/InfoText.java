@@ -5,6 +5,7 @@ import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.proxy.merge.InfoTotals;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
 import java.util.Collection;
 import java.util.Collections;
@@ -34,14 +35,14 @@ record InfoText(ClientLoop loop) {
                 IntStream.range(1, words.count()).mapToObj(words::text).toList());
         Answer answer = new Answer(client.state().resp3);
         if (!mustAsk(wanted)) {
-            return client.answer(answer.verbatim(text(wanted)).bytes());
+            return client.answer(answer.verbatim(text(client, wanted)).bytes());
         }
         if (client.mustWaitForAll()) {
             return false;
         }
         Consumer<byte[]> later = client.queue().answerLater();
         loop.primariesInfo()
-                .ask(() -> later.accept(answer.verbatim(text(wanted)).bytes()));
+                .ask(() -> later.accept(answer.verbatim(text(client, wanted)).bytes()));
         return true;
     }
 
@@ -55,6 +56,16 @@ record InfoText(ClientLoop loop) {
                 || wanted.contains("compression")
                 || wanted.contains("memory") && nodes.isOld()
                 || !Collections.disjoint(wanted, WITH_COUNTERS) && (isCheap || nodes.isOld());
+    }
+
+    private String text(Client client, Set<String> wanted) {
+        String text = text(wanted);
+        return loop.proxy().masterOf(client.connection()) instanceof NodeAddress master
+                ? text.replace(
+                        "\nrole:master",
+                        "\nrole:slave\r\nmaster_host:%s\r\nmaster_port:%s\r\nmaster_link_status:up"
+                                .formatted(master.host(), master.port()))
+                : text;
     }
 
     private String text(Set<String> wanted) {

@@ -8,6 +8,7 @@ import dev.torc.commands.feature.connection.ConnectionCall;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.topology.NodeAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -48,13 +49,7 @@ final class LocalCommands {
             case "client" -> ClientCommand.run(client, words);
             case "slowlog", "commandlog" -> client.answer(ProxyCall.run(client, words, ProxySlowLog::run));
             case "info" -> new InfoText(loop).answer(client, words);
-            case "role" ->
-                client.answer(new Answer(false)
-                        .array(3)
-                        .bulk("master")
-                        .integer(0)
-                        .array(0)
-                        .bytes());
+            case "role" -> client.answer(role(client).bytes());
             case "cluster", "readonly", "readwrite", "asking" -> client.refuse(Errors.NO_CLUSTER);
             case "select" -> new SelectCommand(loop).run(client, words);
             case "wait", "waitaof" -> client.writes().await(spec, words);
@@ -78,6 +73,15 @@ final class LocalCommands {
             }
             default -> throw new IllegalStateException("no handler for " + spec);
         };
+    }
+
+    private Answer role(Client client) {
+        Answer out = new Answer(false);
+        if (loop.proxy().masterOf(client.connection()) instanceof NodeAddress master) {
+            out.array(5).bulk("slave").bulk(master.host()).integer(master.port());
+            return out.bulk("connected").integer(0);
+        }
+        return out.array(3).bulk("master").integer(0).array(0);
     }
 
     private static byte[] echo(CommandSpec spec, CommandWords words) {

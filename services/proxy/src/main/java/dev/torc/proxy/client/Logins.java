@@ -59,11 +59,18 @@ final class Logins {
         return users.hasAnswer()
                 && (users.defaultUser() instanceof User user
                                 && loop.settings().nodes().password() instanceof String configured
-                        ? tenant.isRight(password, user, configured) || isAdministrator(loop, tenant, password)
+                        ? tenant.isRight(password, user, configured) || opensNodes(loop, tenant, password)
                         : tenant.isRight(password));
     }
 
+    /** Only the configured password administers. One that ACL SETUSER has set may be meant for applications. */
     private static boolean isAdministrator(ClientLoop loop, Tenant tenant, String password) {
+        return opensNodes(loop, tenant, password)
+                && loop.settings().nodes().password() instanceof String configured
+                && Tenant.matches(configured, password);
+    }
+
+    private static boolean opensNodes(ClientLoop loop, Tenant tenant, String password) {
         return loop.settings().hostsSessions()
                 && actsAsDefaultUser(loop, tenant)
                 && loop.proxy().users().defaultUser() instanceof User user

@@ -5,18 +5,22 @@ import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.tenant.NodeUsers;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.ClusterPlacement;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.KeylessProcess;
 import dev.torc.server.hosting.LocalHosting;
 import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.transport.Connection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** State that all event loops of a proxy share. Any thread may use it. */
@@ -34,7 +38,7 @@ public final class ProxyState {
      * Clients of all loops by their id. Other threads may read only what never changes, and numbers that may be
      * slightly old.
      */
-    private final Map<Long, Client> byId = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, Client> byId = new ConcurrentSkipListMap<>();
 
     private final CommandTable<Boolean> commands =
             CommandTable.<Boolean>builder().registerRest(true, _ -> true).build();
@@ -52,6 +56,7 @@ public final class ProxyState {
     private volatile Placement placement;
     private volatile boolean isIsolated;
     private volatile @Nullable LocalHosting localNode;
+    private volatile Function<Connection, @Nullable NodeAddress> masters = _ -> null;
 
     /** @param topologyHint runs when a node behaves as if the topology had changed */
     public ProxyState(ClientSettings settings, Runnable topologyHint) {
@@ -72,6 +77,16 @@ public final class ProxyState {
     /** See {@link LocalHosting#isStandingIn}. */
     boolean isStandingIn() {
         return localNode instanceof LocalHosting node && node.isStandingIn();
+    }
+
+    /** Sets the source of {@link #masterOf}. */
+    public void masters(Function<Connection, @Nullable NodeAddress> source) {
+        masters = source;
+    }
+
+    /** Returns the master that INFO and ROLE name to a client that expects a replica, or null for any other client. */
+    @Nullable NodeAddress masterOf(Connection client) {
+        return masters.apply(client);
     }
 
     public Budgets budgets() {
@@ -219,7 +234,7 @@ public final class ProxyState {
         return true;
     }
 
-    Map<Long, Client> byId() {
+    NavigableMap<Long, Client> byId() {
         return byId;
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that gets a {@link MovingSession} of its own whenever the cluster has one shard. Before its login, and with
- * more shards, it is served like any other.
+ * more shards, its requests are served like any other's.
  */
 final class SessionClient extends Client implements SessionCarrier {
     private final SessionRoutes routes;
@@ -99,6 +99,13 @@ final class SessionClient extends Client implements SessionCarrier {
                 && state().replies == ReplyMode.ON;
     }
 
+    /** Gives a client that has not logged in a session, so that the node's timeout and CLIENT commands apply to it. */
+    void ensureSession() {
+        if (session == null && ending == null && !state().isAuthenticated() && !isEnding() && mayBeginSession()) {
+            session().wake();
+        }
+    }
+
     private boolean isInMulti() {
         return session != null && session.is(Modes.IN_MULTI);
     }
@@ -107,7 +114,10 @@ final class SessionClient extends Client implements SessionCarrier {
     private boolean isForProxy(CommandWords words, String name) {
         return switch (name) {
             case "client|pause", "client|unpause" -> state().login().isApplication();
-            case "info" -> words.count() == 2 && (words.is(1, "proxy") || words.is(1, "nodes"));
+            case "role" -> loop().proxy().masterOf(connection()) != null;
+            case "info" ->
+                loop().proxy().masterOf(connection()) != null
+                        || words.count() == 2 && (words.is(1, "proxy") || words.is(1, "nodes"));
             default -> false;
         };
     }
@@ -148,18 +158,26 @@ final class SessionClient extends Client implements SessionCarrier {
         if (session().pending().isFull()) {
             return !mustWaitForSession();
         }
-        return words.isEncoded() ? forward(words.start(), words.encodedLength()) : forward(routes.encoder.all(words));
+        if (!words.isEncoded()) {
+            return forward(routes.encoder.all(words));
+        }
+        if (!enqueue(words.start(), words.encodedLength())) {
+            if (mustWaitForSession()) {
+                return false;
+            }
+            OversizedRequest.refuse(this);
+        }
+        return true;
     }
 
     private boolean forward(Encoder request) {
-        requireMemory(request.isComplete() && forward(request.address(), request.length()));
+        requireMemory(request.isComplete() && enqueue(request.address(), request.length()));
         request.clear();
         return true;
     }
 
-    private boolean forward(long address, int length) {
-        requireMemory(session().pending().add(address, length, loop().nowNs()));
-        return true;
+    private boolean enqueue(long address, int length) {
+        return session().pending().add(address, length, loop().nowNs());
     }
 
     private void requireMemory(boolean hadRoom) {

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides where the sessions of one event loop's clients belong, and tells them when that changes. */
 final class SessionRoutes {
+    /** Most clients log in or leave within this time, as health checks do. */
+    private static final long LOGIN_NS = 500_000_000;
+
     private final ClientLoop loop;
     final SessionLinks links;
     final CommandWords words;
@@ -27,6 +30,12 @@ final class SessionRoutes {
     private @Nullable NodeAddress former;
     private long movedNs;
 
+    /** The next check for clients without a login covers the IDs after the first, up to the second. */
+    private long checkedId;
+
+    private long dueId;
+    private long checkedNs;
+
     SessionRoutes(ClientLoop loop) {
         this.loop = loop;
         this.links = new SessionLinks(
@@ -34,6 +43,24 @@ final class SessionRoutes {
         this.words = new CommandWords(loop.requests());
         this.encoder = new Encoder(loop.memory().pool());
         this.primary = onlyPrimary();
+        this.checkedNs = loop.nowNs();
+    }
+
+    /** Looks after the links, and after clients that are slow to log in. */
+    void check(long nowNs) {
+        NodeAddress home = home();
+        links.check(nowNs, home);
+        if (home != null && nowNs - checkedNs >= LOGIN_NS) {
+            for (Client client :
+                    loop.proxy().byId().subMap(checkedId, false, dueId, true).values()) {
+                if (client.loop().equals(loop) && client instanceof SessionClient own) {
+                    own.ensureSession();
+                }
+            }
+            checkedNs = nowNs;
+            checkedId = dueId;
+            dueId = loop.proxy().lastClientId();
+        }
     }
 
     private @Nullable NodeAddress onlyPrimary() {

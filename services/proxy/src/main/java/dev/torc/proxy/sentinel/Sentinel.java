@@ -110,11 +110,12 @@ public final class Sentinel {
     }
 
     private Group describe(Shard shard, NodeAddress own) {
+        int replicaPort = settings.replicaPort() == 0 ? clientPort : settings.replicaPort();
         return new Group(
                 settings.name(),
                 shifted(shard.primary(), clientPort - own.port()),
                 shard.replicas().stream()
-                        .map(node -> shifted(node, clientPort - own.port()))
+                        .map(node -> shifted(node, replicaPort - own.port()))
                         .toList(),
                 Stream.concat(Stream.of(shard.primary()), shard.replicas().stream())
                         .filter(node -> !node.equals(own))
@@ -124,6 +125,13 @@ public final class Sentinel {
 
     private Address shifted(NodeAddress node, int distance) {
         return new Address(node.host(), node.port() + distance, isDown.test(node));
+    }
+
+    /** Returns the announced master for a client of the replica port, and otherwise null. */
+    public @Nullable NodeAddress masterOf(Connection client) {
+        return client.socket().localPort() == settings.replicaPort() && machines instanceof Group group
+                ? NodeAddress.of(group.master().host(), group.master().port())
+                : null;
     }
 
     /** Returns null if this proxy's view may be outdated. */

@@ -130,7 +130,8 @@ public final class Tenant {
         return isReplaced ? opensNodes : isRight(password) || isShared && opensNodes;
     }
 
-    private static boolean matches(String wanted, String given) {
+    /** Compares a configured password in constant time with a client's, each of whose characters is one byte. */
+    public static boolean matches(String wanted, String given) {
         return MessageDigest.isEqual(
                 wanted.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.ISO_8859_1));
     }

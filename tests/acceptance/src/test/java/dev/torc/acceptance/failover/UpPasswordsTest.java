@@ -41,9 +41,8 @@ class UpPasswordsTest {
                 client.expect("HELLO", "3", "AUTH", "default", "chosen");
                 client.expect("SET", "a", "1");
                 assertThat(client.call("FLUSHALL").text()).contains("NOPERM");
-                // The new password is also the nodes' own, which a session accepts for administration.
                 assertThat(client.call("ACL", "LIST").toString())
-                        .contains(hasSessions ? "user default on" : "not served by the proxy");
+                        .contains(hasSessions ? "requires the admin password" : "not served by the proxy");
             }
 
             admin.expect("ACL", "SETUSER", "shop", "on", ">secret", "~*", "+@all");

@@ -50,7 +50,7 @@ public final class SessionCluster implements AutoCloseable {
     /** A busy machine must not cause a failover. */
     private static final int TIMEOUT_MS = 10_000;
 
-    record Machine(RunningServer node, Forwarder network, int port, int adminPort, int sentinelPort) {}
+    record Machine(RunningServer node, Forwarder network, int port, int adminPort, int sentinelPort, int replicaPort) {}
 
     private final Path home;
     private final int answerMs;
@@ -106,7 +106,7 @@ public final class SessionCluster implements AutoCloseable {
                 "cluster-multi-slot-commands yes",
                 "cluster-databases 16",
                 settings);
-        machines.add(new Machine(node, network, FreePort.find(), FreePort.find(), FreePort.find()));
+        machines.add(new Machine(node, network, FreePort.find(), FreePort.find(), FreePort.find(), FreePort.find()));
     }
 
     private void startProxy(Machine machine) throws IOException {
@@ -133,7 +133,8 @@ public final class SessionCluster implements AutoCloseable {
                         new DiscoverySettings(
                                 machine.sentinelPort,
                                 DiscoverySettings.DEFAULT_NAME,
-                                NodeAddress.of(HOST, machine.network.port()))),
+                                NodeAddress.of(HOST, machine.network.port()),
+                                machine.replicaPort)),
                 listener -> new WatchedManagers(managers, false, null, true, listener),
                 machine.node.server()));
     }

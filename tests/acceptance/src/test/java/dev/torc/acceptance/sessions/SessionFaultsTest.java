@@ -74,9 +74,12 @@ class SessionFaultsTest {
                     .doesNotContain("s_down");
             RespConnection events = connect(other.sentinelPort());
             say(events, "SUBSCRIBE +sdown");
+            RespConnection target = connect(other.port());
+            SessionsTest.redirect(connect(other.port()), target);
             post(client, "XREAD BLOCK 0 STREAMS stream $; INCR n; GET k");
             awaitBlocked(connect(other.port()), 1);
             cluster.kill(primary);
+            assertThat(target.read()).as("its cache would go stale").isEqualTo(RespReply.END);
             say(connect(other.port()), "SELECT 3; GET k");
             say(connect(other.port()), "SELECT 3; XADD stream 1-1 f v");
             assertThat(read(client, 1)).contains("1-1");

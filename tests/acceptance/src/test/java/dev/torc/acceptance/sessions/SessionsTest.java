@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Forwarder;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
+import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -86,6 +91,16 @@ class SessionsTest {
                 .limit(replies)
                 .collect(Collectors.joining())
                 .strip();
+    }
+
+    /** Makes an idle RESP3 connection receive another's invalidations, and returns when its proxy knows that. */
+    static void redirect(RespConnection tracker, RespConnection target) {
+        say(target, "HELLO 3");
+        say(
+                tracker,
+                "CLIENT TRACKING ON REDIRECT " + target.expect("CLIENT", "ID").text());
+        say(tracker, "GET tracked; SET tracked v");
+        assertThat(read(target, 1)).endsWith("tracked");
     }
 
     static void awaitBlocked(RespConnection observer, int clients) {
@@ -226,6 +241,7 @@ class SessionsTest {
             String cursor = "0";
             RespConnection watching = connect(own.port(1));
             say(watching, "SELECT 16; MSET a 1 b 2; WATCH a; MULTI; INCR a");
+            RespConnection target = connect(own.port(0));
             try {
                 for (int machine = 0; machine < 2; machine++) {
                     String name = "load" + machine;
@@ -239,7 +255,9 @@ class SessionsTest {
                     own.failOver();
                 }
                 assertThat(say(scanner, "PUBSUB NUMSUB load0 load1")).isEqualTo("*4 $5 load0 :1 $5 load1 :1");
+                redirect(connect(own.port(1)), target);
                 own.addShard(0);
+                assertThat(target.read()).as("its cache would go stale").isEqualTo(RespReply.END);
             } finally {
                 isOver.set(true);
             }
@@ -437,5 +455,124 @@ class SessionsTest {
         say(client, "HELLO 3; CLIENT TRACKING ON; EVAL_RO \"return redis.call('get', KEYS[2])\" 2 declared used");
         say(connect(port(false)), "SET declared 1; SET used 1");
         assertThat(read(client, 1)).endsWith("used");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"near", "far", "node"})
+    void aPipelineThatIsClosedUnreadRunsToItsEnd(String route) throws IOException {
+        int port = route.equals("node") ? cluster.primary().node().port() : port(route.equals("near"));
+        RespConnection observer = connect(port(true));
+        say(observer, "DEL f");
+        try (RespConnection client = connect(port, SessionCluster.ADMIN_PASSWORD)) {
+            client.send("INCR f\r\n".repeat(3_000));
+        }
+        await().untilAsserted(() -> assertThat(say(observer, "GET f")).isEqualTo("$4 3000"));
+    }
+
+    @Test
+    void aPasswordThatAclSetuserAddsDoesNotAdminister() throws IOException {
+        RespConnection admin = connect(port(true), SessionCluster.ADMIN_PASSWORD);
+        admin.expect("ACL", "SETUSER", "default", ">added");
+        assertThat(say(connect(port(false), "added"), "PING; ACL LIST")).startsWith("+PONG -NOPERM");
+        admin.expect("ACL", "SETUSER", "default", "<added");
+    }
+
+    @Test
+    void clientsThatNeverLogInAreListedAndTimeOut(@TempDir Path home) throws IOException {
+        try (SessionCluster own = new SessionCluster(home);
+                RespConnection first = new RespConnection(SessionCluster.HOST, own.port(0), 60_000);
+                RespConnection second = new RespConnection(SessionCluster.HOST, own.port(1), 60_000);
+                RespConnection late =
+                        new RespConnection(SessionCluster.HOST, own.replica().port(), 60_000)) {
+            RespConnection admin = connect(own.port(0), SessionCluster.ADMIN_PASSWORD);
+            await().untilAsserted(() -> assertThat(say(admin, "CLIENT LIST"))
+                    .contains(first.localAddress(), second.localAddress(), late.localAddress()));
+            assertThat(say(late, "GET k; AUTH application-password; GET k; ACL LIST"))
+                    .matches("-NOAUTH.* \\+OK \\$-1 -NOPERM.*");
+
+            post(admin, "CONFIG SET timeout 1");
+
+            assertThat(List.of(first.read(), second.read())).containsOnly(RespReply.END);
+        }
+    }
+
+    /** The proxy has 64 MB. The smaller request would fit, but not beside the copy that its session keeps. */
+    @ParameterizedTest
+    @ValueSource(ints = {34_000_000, 70_000_000})
+    void aRequestThatExceedsTheProxysMemoryGetsAnError(int bytes) throws IOException {
+        assertOversized(connect(port(false)), bytes, "proxy's buffers");
+    }
+
+    @Test
+    void aRequestThatExceedsTheNodesMemoryGetsAnError(@TempDir Path home) throws IOException {
+        try (SessionCluster own = new SessionCluster(home, "network-memory 16mb")) {
+            assertOversized(connect(own.primary().port()), 20_000_000, "network-memory");
+            assertOversized(connect(own.replica().port()), 20_000_000, "network-memory");
+        }
+    }
+
+    private static void assertOversized(RespConnection client, int bytes, String limit) {
+        client.send("PING\r\n*2\r\n$6\r\nEXISTS\r\n$" + bytes + "\r\n");
+        String piece = "x".repeat(bytes / 100);
+        IntStream.range(0, 100).forEach(_ -> client.send(piece));
+        client.send("\r\n");
+        assertThat(read(client, 2)).startsWith("+PONG -ERR not executed").contains(limit);
+        assertThat(client.read()).isEqualTo(RespReply.END);
+    }
+
+    @Test
+    void theReplicaPortReportsAReplicaAndServesReads() throws IOException {
+        say(connect(port(true)), "SET shared v");
+        SessionCluster.Machine machine = cluster.replica();
+        await().until(() -> say(connect(machine.sentinelPort()), "SENTINEL REPLICAS mymaster")
+                .contains(":" + machine.replicaPort()));
+        RespConnection client = connect(machine.replicaPort());
+        assertThat(say(client, "ROLE; GET shared")).startsWith("*5 $5 slave").endsWith("connected :0 $1 v");
+        assertThat(say(client, "INFO")).contains(" role:slave ", "master_link_status:up");
+        assertThat(say(connect(machine.port()), "INFO")).contains(" role:master ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTransactionRunsInTheDatabaseThatWasSelectedAfterWatch(boolean isLocal) throws IOException {
+        RespConnection client = connect(port(isLocal));
+        say(client, "FLUSHALL; SET k zero; WATCH x; SELECT 1; MULTI; SET k one; EXEC");
+        assertThat(say(client, "GET k; SELECT 0; GET k")).isEqualTo("$3 one +OK $4 zero");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void infoAndTheProxysMetricsCountRequests(boolean isLocal) throws IOException {
+        SessionCluster.Machine machine = isLocal ? cluster.primary() : cluster.replica();
+        assertThat(say(connect(machine.port()), "SET hit v; GET hit; INFO stats"))
+                .containsPattern("keyspace_hits:[1-9]");
+        URI page = URI.create("http://" + SessionCluster.HOST + ":" + machine.adminPort() + "/metrics");
+        assertThat(page.toURL().openStream())
+                .asString(StandardCharsets.UTF_8)
+                .containsPattern("\ntorc_proxy_requests_total [1-9]");
+    }
+
+    @Nightly
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theAdminPasswordSavesAndDownloadsASnapshot(boolean isLocal, @TempDir Path home) throws Exception {
+        Programs.require("redis-cli", "redis-tools");
+        RespConnection admin = connect(port(isLocal), SessionCluster.ADMIN_PASSWORD);
+        say(admin, "SET in-the-snapshot v");
+        await().until(() -> say(admin, "BGSAVE").equals("+Background saving started"));
+        await().until(() -> say(admin, "INFO persistence").contains("rdb_bgsave_in_progress:0"));
+        Path file = home.resolve("dump.rdb");
+        ProcessBuilder cli = new ProcessBuilder("redis-cli", "-p", "" + port(isLocal), "--rdb", file.toString());
+        cli.environment().put("REDISCLI_AUTH", SessionCluster.ADMIN_PASSWORD);
+        Process download = cli.start();
+        try {
+            assertThat(download.onExit().get(1, TimeUnit.MINUTES).exitValue()).isZero();
+        } finally {
+            download.destroyForcibly();
+        }
+        assertThat(file)
+                .content(StandardCharsets.ISO_8859_1)
+                .startsWith("REDIS")
+                .contains("in-the-snapshot");
     }
 }

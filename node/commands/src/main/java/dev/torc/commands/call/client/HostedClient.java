@@ -21,7 +21,9 @@ public final class HostedClient {
     private final Client client;
     private final LongSupplier nanoTime;
     private final long patienceNs;
+    private final Runnable report;
 
+    private volatile boolean isRedirectTarget;
     private boolean isApplication;
     private boolean isStranded;
     private long outageStartNs;
@@ -41,7 +43,9 @@ public final class HostedClient {
     private long lastWriteEpoch;
     private long lastWritePosition;
 
-    public HostedClient(Client client, long patienceMs, LongSupplier nanoTime) {
+    /** @param report makes the session report its state to the proxy */
+    public HostedClient(Client client, long patienceMs, LongSupplier nanoTime, Runnable report) {
+        this.report = report;
         this.client = client;
         this.nanoTime = nanoTime;
         this.patienceNs = patienceMs * 1_000_000;
@@ -55,6 +59,17 @@ public final class HostedClient {
 
     public void isApplication(boolean to) {
         isApplication = to;
+    }
+
+    /** Whether CLIENT TRACKING has named it in REDIRECT, so that a client-side cache relies on its connection. */
+    public boolean isRedirectTarget() {
+        return isRedirectTarget;
+    }
+
+    /** Any thread may call it. */
+    public void becomeRedirectTarget() {
+        isRedirectTarget = true;
+        client.connection().onLoop(report);
     }
 
     // ---- temporary errors

@@ -62,6 +62,10 @@ final class TrackingCommands {
             if (!KeyWatch.of(call.server()).track(call.client(), how)) {
                 throw new CommandException(ConnectionErrors.TOO_MANY_PREFIXES);
             }
+            if (call.server().clients().get(options.redirect) instanceof Client target
+                    && target.hosted() instanceof HostedClient session) {
+                session.becomeRedirectTarget();
+            }
         } else if (call.is(2, "off")) {
             KeyWatch.of(call.server()).trackNoMore(call.client());
         } else {
