@@ -16,7 +16,7 @@ sentinel = redis.Sentinel(sentinels, min_other_sentinels=2, sentinel_kwargs=logi
 client = sentinel.master_for("mymaster")
 for _ in range(3000):
     try:
-        client.set("via", f"tcp_port:{client.info('server')['tcp_port']}")
-    except redis.ConnectionError as error:
+        client.set(os.environ.get("KEY", "via"), f"tcp_port:{client.info('server')['tcp_port']}")
+    except redis.RedisError as error:
         print(error, flush=True)
     time.sleep(0.1)

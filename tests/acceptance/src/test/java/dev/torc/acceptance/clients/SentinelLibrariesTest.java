@@ -13,6 +13,7 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
+import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,19 +74,7 @@ class SentinelLibrariesTest {
     void lettuce(boolean isSecured) throws IOException {
         try (ProxiedMachines machines = new ProxiedMachines(isSecured);
                 RedisClient client = RedisClient.create()) {
-            RedisURI.Builder uri =
-                    RedisURI.builder().withSentinelMasterId("mymaster").withPassword(PASSWORD.toCharArray());
-            for (int port : machines.sentinelPorts()) {
-                RedisURI.Builder sentinel = RedisURI.Builder.redis(HOST, port);
-                uri.withSentinel((isSecured ? sentinel.withPassword(PASSWORD.toCharArray()) : sentinel).build());
-            }
-            client.setOptions(ClientOptions.builder()
-                    .sslOptions(SslOptions.builder()
-                            .jdkSslProvider()
-                            .trustManager(authority().toFile())
-                            .build())
-                    .build());
-            var commands = client.connect(uri.withSsl(isSecured).build()).sync();
+            var commands = connect(client, machines.sentinelPorts(), isSecured);
             follow(machines, () -> commands.set("via", commands.info("server")));
         }
     }
@@ -93,25 +82,9 @@ class SentinelLibrariesTest {
     @Nightly
     @ParameterizedTest
     @MethodSource("security")
-    @SuppressWarnings("deprecation") // the replacement for a socket factory needs a key store file
     void jedis(boolean isSecured) throws IOException {
-        DefaultJedisClientConfig.Builder config = PatientJedis.config();
-        if (isSecured) {
-            config.password(PASSWORD)
-                    .ssl(true)
-                    .sslSocketFactory(TestCertificates.shared().client(null).getSocketFactory());
-        }
         try (ProxiedMachines machines = new ProxiedMachines(isSecured);
-                RedisSentinelClient client = RedisSentinelClient.builder()
-                        .masterName("mymaster")
-                        .sentinels(machines.sentinelPorts().stream()
-                                .map(port -> new HostAndPort(HOST, port))
-                                .collect(Collectors.toSet()))
-                        .sentinelClientConfig(config.build())
-                        .clientConfig((isSecured ? config : PatientJedis.config())
-                                .password(PASSWORD)
-                                .build())
-                        .build()) {
+                RedisSentinelClient client = jedisOf(machines.sentinelPorts(), isSecured)) {
             follow(machines, () -> client.set("via", client.info("server")));
         }
     }
@@ -120,9 +93,7 @@ class SentinelLibrariesTest {
     @ParameterizedTest
     @MethodSource("security")
     void redisPy(boolean isSecured, @TempDir Path home) throws IOException {
-        String python = Objects.requireNonNullElse(System.getenv("TORC_REDIS_PY"), "");
-        Programs.require(!python.isEmpty(), "TORC_REDIS_PY names no Python with conda-forge's package redis-py");
-        run(isSecured, home, python, "write.py");
+        run(isSecured, home, python(), "write.py");
     }
 
     @Nightly
@@ -148,21 +119,8 @@ class SentinelLibrariesTest {
     private static void run(boolean isSecured, Path home, String... line) throws IOException {
         try (ProxiedMachines machines = new ProxiedMachines(isSecured)) {
             Path log = home.resolve("log");
-            ProcessBuilder program = new ProcessBuilder(line)
-                    .directory(PROGRAMS.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile());
-            program.environment()
-                    .put(
-                            "PORTS",
-                            machines.sentinelPorts().stream()
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(" ")));
-            program.environment().put("PASSWORD", PASSWORD);
-            if (isSecured) {
-                program.environment().put("AUTHORITY", authority().toString());
-            }
-            Process process = program.start();
+            Process process =
+                    program(machines.sentinelPorts(), isSecured, log, line).start();
             try {
                 follow(machines, () -> {});
             } catch (ConditionTimeoutException e) {
@@ -171,5 +129,63 @@ class SentinelLibrariesTest {
                 process.destroyForcibly().onExit().join();
             }
         }
+    }
+
+    static RedisCommands<String, String> connect(RedisClient client, List<Integer> sentinels, boolean isSecured)
+            throws IOException {
+        RedisURI.Builder uri =
+                RedisURI.builder().withSentinelMasterId("mymaster").withPassword(PASSWORD.toCharArray());
+        for (int port : sentinels) {
+            RedisURI.Builder sentinel = RedisURI.Builder.redis(HOST, port);
+            uri.withSentinel((isSecured ? sentinel.withPassword(PASSWORD.toCharArray()) : sentinel).build());
+        }
+        client.setOptions(ClientOptions.builder()
+                .sslOptions(SslOptions.builder()
+                        .jdkSslProvider()
+                        .trustManager(authority().toFile())
+                        .build())
+                .build());
+        return client.connect(uri.withSsl(isSecured).build()).sync();
+    }
+
+    @SuppressWarnings("deprecation") // the replacement for a socket factory needs a key store file
+    static RedisSentinelClient jedisOf(List<Integer> sentinels, boolean isSecured) throws IOException {
+        DefaultJedisClientConfig.Builder config = PatientJedis.config();
+        if (isSecured) {
+            config.password(PASSWORD)
+                    .ssl(true)
+                    .sslSocketFactory(TestCertificates.shared().client(null).getSocketFactory());
+        }
+        return RedisSentinelClient.builder()
+                .masterName("mymaster")
+                .sentinels(sentinels.stream()
+                        .map(port -> new HostAndPort(HOST, port))
+                        .collect(Collectors.toSet()))
+                .sentinelClientConfig(config.build())
+                .clientConfig((isSecured ? config : PatientJedis.config())
+                        .password(PASSWORD)
+                        .build())
+                .build();
+    }
+
+    static String python() {
+        String python = Objects.requireNonNullElse(System.getenv("TORC_REDIS_PY"), "");
+        Programs.require(!python.isEmpty(), "TORC_REDIS_PY names no Python with conda-forge's package redis-py");
+        return python;
+    }
+
+    static ProcessBuilder program(List<Integer> sentinels, boolean isSecured, Path log, String... line)
+            throws IOException {
+        ProcessBuilder program = new ProcessBuilder(line)
+                .directory(PROGRAMS.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        program.environment()
+                .put("PORTS", sentinels.stream().map(String::valueOf).collect(Collectors.joining(" ")));
+        program.environment().put("PASSWORD", PASSWORD);
+        if (isSecured) {
+            program.environment().put("AUTHORITY", authority().toString());
+        }
+        return program;
     }
 }

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.sessions.SessionCluster;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,16 +35,6 @@ class SessionScriptsTest {
                     "tracking",
                     "blocking"),
             ScriptsTest.FILES);
-
-    /**
-     * Finds the steps that {@code docs/differences.md} lists for sessions, or that assume a server without replicas.
-     */
-    private static final Pattern DIFFERENT = Pattern.compile(
-            "(?i)'wait'|> (INFO commandstats|DEBUG RELOAD|REPLICAOF|SLAVEOF|FAILOVER|WAIT|ROLE|ACL|SLOWLOG LEN|CONFIG REWRITE|CONFIG GET \\*|AUTH default secret"
-                    + "|CONFIG SET (requirepass|proto-max-bulk-len|min-replicas|maxmemory (1|1000k)\\b))");
-
-    /** These also count the cluster's own commands. The rest of their script can be compared. */
-    private static final String WITH_COMMANDSTATS = "> INFO (all|everything)";
 
     /** A server with the admin password, whose ports take turns. */
     private record WithLogin(String name, List<Integer> ports, AtomicInteger turn) implements ServerUnderTest {
@@ -74,55 +63,73 @@ class SessionScriptsTest {
         public void close() {}
     }
 
+    private static WithLogin proxies(SessionCluster cluster) {
+        return new WithLogin("the proxies", cluster.port(0), cluster.port(1));
+    }
+
+    private static Duel duel(ProcessServer oracle, SessionCluster cluster) throws IOException {
+        try (RespConnection control = oracle.connect(60_000)) {
+            control.expect("CONFIG", "SET", "requirepass", SessionCluster.ADMIN_PASSWORD);
+        }
+        return new Duel(new WithLogin(oracle.name(), oracle.port()), proxies(cluster), Differences.documented());
+    }
+
     @Test
     void clientsGetTheSameRepliesAsInRedis(@TempDir Path home) throws IOException {
         try (ProcessServer redis = Oracle.REDIS.start();
-                SessionCluster cluster = new SessionCluster(home, "maxmemory 0")) {
-            try (RespConnection control = redis.connect(60_000)) {
-                control.expect("CONFIG", "SET", "requirepass", SessionCluster.ADMIN_PASSWORD);
-            }
-            try (Duel duel = new Duel(
-                    new WithLogin("Redis", redis.port()),
-                    new WithLogin("the proxies", cluster.port(0), cluster.port(1)),
-                    Differences.documented())) {
-                List<String> failures = new ArrayList<>(new RandomSequences(duel).failures(SEED, Effort.of(30, 500)));
-                for (int i = 0; i < FILES.size(); i++) {
-                    if (i % 3 == 0) {
-                        cluster.failOver();
-                    }
-                    ScriptReader.read(FILES.get(i) + ".script").forEach(script -> run(script, duel, failures));
-                }
-                assertThat(failures).isEmpty();
-                BlockingSequencesTest.compare(duel, Effort.of(2, 20));
-            }
+                SessionCluster cluster = new SessionCluster(home, "maxmemory 0");
+                Duel duel = duel(redis, cluster)) {
+            assertThat(new RandomSequences(duel).failures(SEED, Effort.of(30, 500)))
+                    .isEmpty();
+            compareScripts(Oracle.REDIS, duel, cluster);
+            BlockingSequencesTest.compare(duel, Effort.of(2, 20));
         }
     }
 
-    private static void run(Script script, Duel duel, List<String> failures) {
-        if (script.oracle() == Oracle.REDIS
-                && script.steps().stream().map(Step::toString).noneMatch(DIFFERENT.asPredicate())) {
-            // MONITOR shows no logins, so all clients connect before it.
-            Stream<Step> logins = script.steps().toString().contains("MONITOR")
-                    ? script.steps().stream()
-                            .map(Step::client)
-                            .distinct()
-                            .map(name -> new Step.Call(name, Step.Match.EXACT, List.of("PING")))
-                    : Stream.empty();
-            List<Step> steps = Stream.concat(
-                            logins,
-                            script.steps().stream()
-                                    .filter(step -> !step.toString().matches(WITH_COMMANDSTATS))
-                                    .flatMap(SessionScriptsTest::withLogin))
+    @Nightly
+    @Test
+    void valkeysCommandsGetValkeysReplies(@TempDir Path home) throws IOException {
+        try (ProcessServer valkey = Oracle.VALKEY.start();
+                SessionCluster cluster = new SessionCluster(home, "maxmemory 0");
+                Duel duel = duel(valkey, cluster)) {
+            ValkeySequencesTest.compare(duel);
+            compareScripts(Oracle.VALKEY, duel, cluster);
+        }
+    }
+
+    @Nightly
+    @Test
+    void streamsGetRedissRepliesOnBothRoutes(@TempDir Path home) throws IOException {
+        StreamSequencesTest streams = new StreamSequencesTest();
+        try (SessionCluster cluster = new SessionCluster(home, "maxmemory 0")) {
+            streams.connect(proxies(cluster));
+            streams.generatedCommandsGetRedissReplies();
+            cluster.failOver();
+            streams.generatedCommandsGetRedissReplies();
+            streams.eachServerRecognisesWhatTheOtherHasAddedWithIdmpauto();
+        } finally {
+            streams.stop();
+        }
+    }
+
+    private static void compareScripts(Oracle oracle, Duel duel, SessionCluster cluster) throws IOException {
+        List<String> failures = new ArrayList<>();
+        int files = 0;
+        for (String file : FILES) {
+            List<Script> scripts = ScriptReader.read(file + ".script").stream()
+                    .filter(script -> script.oracle() == oracle)
                     .toList();
-            for (Script.Session session : Effort.of(List.of(script.sessions().getLast()), script.sessions())) {
-                duel.run(steps, session)
-                        .forEach(mismatch -> failures.add(script.source() + " in " + session + ": " + mismatch));
+            if (!scripts.isEmpty() && files++ % 3 == 0) {
+                cluster.failOver();
+            }
+            for (Script script : scripts) {
+                for (Script.Session session :
+                        Effort.of(List.of(script.sessions().getLast()), script.sessions())) {
+                    duel.run(SessionSteps.of(script), session)
+                            .forEach(mismatch -> failures.add(script.source() + " in " + session + ": " + mismatch));
+                }
             }
         }
-    }
-
-    private static Stream<Step> withLogin(Step step) {
-        Step login = new Step.Call(step.client(), Step.Match.EXACT, List.of("AUTH", SessionCluster.ADMIN_PASSWORD));
-        return step.toString().matches("(?i)[a-z]?> RESET") ? Stream.of(step, login) : Stream.of(step);
+        assertThat(failures).isEmpty();
     }
 }

@@ -40,8 +40,12 @@ class StreamSequencesTest {
 
     @BeforeAll
     void start() {
+        connect(Servers.underTest());
+    }
+
+    void connect(ServerUnderTest tested) {
         redisSide = new Side(Oracle.REDIS.start());
-        torcSide = new Side(Servers.underTest());
+        torcSide = new Side(tested);
         redis = redisSide.client("a", Script.Session.RESP2);
         torc = torcSide.client("a", Script.Session.RESP2);
     }

@@ -34,15 +34,19 @@ class ValkeySequencesTest {
     @Test
     void generatedCommandsGetValkeysReplies() {
         try (Duel duel = new Duel(Oracle.VALKEY.start(), Servers.underTest(), Differences.none())) {
-            for (long seed = SEED; seed < SEED + SEQUENCES; seed++) {
-                Random random = new Random(seed);
-                List<List<String>> commands =
-                        Stream.generate(() -> command(random)).limit(40).toList();
-                Script.Session session = seed % 2 == 0 ? Script.Session.RESP2 : Script.Session.RESP3;
-                assertThat(duel.runPipelined(commands, session))
-                        .as("-Dtorc.seed=%d", seed)
-                        .isEmpty();
-            }
+            compare(duel);
+        }
+    }
+
+    static void compare(Duel duel) {
+        for (long seed = SEED; seed < SEED + SEQUENCES; seed++) {
+            Random random = new Random(seed);
+            List<List<String>> commands =
+                    Stream.generate(() -> command(random)).limit(40).toList();
+            Script.Session session = seed % 2 == 0 ? Script.Session.RESP2 : Script.Session.RESP3;
+            assertThat(duel.runPipelined(commands, session))
+                    .as("-Dtorc.seed=%d", seed)
+                    .isEmpty();
         }
     }
 

@@ -28,7 +28,12 @@ final class SpringSessions implements AutoCloseable {
     private final Set<String> events = ConcurrentHashMap.newKeySet();
 
     SpringSessions(int port, int database) {
+        this(port, database, "");
+    }
+
+    SpringSessions(int port, int database, String password) {
         RedisStandaloneConfiguration server = new RedisStandaloneConfiguration(TestCluster.HOST, port);
+        server.setPassword(password);
         server.setDatabase(database);
         connections = new LettuceConnectionFactory(server);
         connections.afterPropertiesSet();

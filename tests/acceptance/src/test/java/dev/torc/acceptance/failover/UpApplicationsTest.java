@@ -11,6 +11,7 @@ import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
@@ -56,6 +57,14 @@ class UpApplicationsTest {
             client.expect("AUTH", UpProcess.PASSWORD);
             assertThat(client.call("INFO", "server").text()).contains("torc_role:proxy");
             assertKeysOfAnySlotsWorkTogether(machine, other);
+        }
+    }
+
+    @Nightly
+    @Test
+    void springSessionsIndexedRepositoryWorks() {
+        try (SpringSessions spring = new SpringSessions(up.port, 2, UpProcess.PASSWORD)) {
+            spring.logOut("ann", spring.logIn("ann", Duration.ofMinutes(30)));
         }
     }
 
