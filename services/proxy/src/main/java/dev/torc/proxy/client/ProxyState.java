@@ -234,7 +234,11 @@ public final class ProxyState {
         return true;
     }
 
-    NavigableMap<Long, Client> byId() {
+    Iterable<Client> clientsBetween(long afterId, long lastId) {
+        return byId.subMap(afterId, false, lastId, true).values();
+    }
+
+    Map<Long, Client> byId() {
         return byId;
     }
 

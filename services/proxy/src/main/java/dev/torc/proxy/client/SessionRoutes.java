@@ -51,8 +51,7 @@ final class SessionRoutes {
         NodeAddress home = home();
         links.check(nowNs, home);
         if (home != null && nowNs - checkedNs >= LOGIN_NS) {
-            for (Client client :
-                    loop.proxy().byId().subMap(checkedId, false, dueId, true).values()) {
+            for (Client client : loop.proxy().clientsBetween(checkedId, dueId)) {
                 if (client.loop().equals(loop) && client instanceof SessionClient own) {
                     own.ensureSession();
                 }
