@@ -191,7 +191,10 @@ client.activity().lastCommand = spec;
     }
 
     private @Nullable String refusal(Client client, @Nullable CommandSpec spec) {
-        if (!client.state().isAuthenticated() && (spec == null || !spec.isNoAuth())) {
+        if (!client.state().isAuthenticated()
+                && spec != null
+                && spec.allowsArguments(words.count())
+                && !spec.isNoAuth()) {
             return Errors.NO_AUTH.text();
         }
         if (spec == null) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that gets a {@link MovingSession} of its own whenever the cluster has one shard. Before its login, and with
- * more shards, it is served like any other.
+ * more shards, its requests are served like any other's.
  */
 final class SessionClient extends Client implements SessionCarrier {
     private static final long KEEP_ALIVE_NS = 250_000_000;
@@ -135,6 +135,13 @@ return true;
                 && state().replies == ReplyMode.ON;
     }
 
+    /** Gives a client that has not logged in a session, so that the node's timeout and CLIENT commands apply to it. */
+    void ensureSession() {
+        if (session == null && ending == null && !state().isAuthenticated() && !isEnding() && mayBeginSession()) {
+            session().wake();
+        }
+    }
+
     private boolean isInMulti() {
         return session != null && session.is(Modes.IN_MULTI);
     }
@@ -143,7 +150,10 @@ return true;
     private boolean isForProxy(CommandWords words, String name) {
         return switch (name) {
             case "client|pause", "client|unpause" -> state().login().isApplication();
-            case "info" -> words.count() == 2 && (words.is(1, "proxy") || words.is(1, "nodes"));
+            case "role" -> loop().proxy().masterOf(connection()) != null;
+            case "info" ->
+                loop().proxy().masterOf(connection()) != null
+                        || words.count() == 2 && (words.is(1, "proxy") || words.is(1, "nodes"));
             default -> false;
         };
     }
@@ -184,18 +194,26 @@ return true;
         if (session().pending().isFull()) {
             return !mustWaitForSession();
         }
-        return words.isEncoded() ? forward(words.start(), words.encodedLength()) : forward(routes.encoder.all(words));
+        if (!words.isEncoded()) {
+            return forward(routes.encoder.all(words));
+        }
+        if (!enqueue(words.start(), words.encodedLength())) {
+            if (mustWaitForSession()) {
+                return false;
+            }
+            OversizedRequest.refuse(this);
+        }
+        return true;
     }
 
     private boolean forward(Encoder request) {
-        requireMemory(request.isComplete() && forward(request.address(), request.length()));
+        requireMemory(request.isComplete() && enqueue(request.address(), request.length()));
         request.clear();
         return true;
     }
 
-    private boolean forward(long address, int length) {
-        requireMemory(session().pending().add(address, length, loop().nowNs()));
-        return true;
+    private boolean enqueue(long address, int length) {
+        return session().pending().add(address, length, loop().nowNs());
     }
 
     private void requireMemory(boolean hadRoom) {
