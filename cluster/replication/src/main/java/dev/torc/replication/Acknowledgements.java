@@ -112,7 +112,7 @@ final class Acknowledgements implements ReplyGate {
 
     /** Returns the position before which any node may show the changes, which may lie beyond the journal's end. */
     long committed() {
-        return replicas > 0 ? Math.min(safe, atLeaseHolders) : atLeaseHolders;
+        return wantReplicas() ? Math.min(safe, atLeaseHolders) : atLeaseHolders;
     }
 
     @Override

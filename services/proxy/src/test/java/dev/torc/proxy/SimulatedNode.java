@@ -32,6 +32,8 @@ final class SimulatedNode {
         CURRENT,
         /** Its data is too old, and it names the primary. */
         REDIRECTS,
+/** It is healthy, but leaves the read to its primary. */
+ASKS,
         /** Its data is too old, and it knows no primary. */
         REFUSES
     }
@@ -160,7 +162,7 @@ final class SimulatedNode {
             return "-CLUSTERDOWN The cluster is down\r\n";
         }
         if (owner != number && !(asReplica && copy == Copy.CURRENT)) {
-            return "-MOVED " + slot + " 127.0.0.1:" + (owner + 1) + "\r\n";
+            return (copy == Copy.ASKS ? "-ASK " : "-MOVED ") + slot + " 127.0.0.1:" + (owner + 1) + "\r\n";
         }
         return switch (command) {
             case "GET" -> bulk("of " + words.get(1));

@@ -47,7 +47,8 @@ class ZoneSimulationTest {
     }
 
     private final Random random = new Random(Long.getLong("torc.seed", 1));
-    private final SimulatedNode primary = new SimulatedNode(random, 0, _ -> 0, new ArrayList<>());
+    private final List<String> written = new ArrayList<>();
+private final SimulatedNode primary = new SimulatedNode(random, 0, _ -> 0, written);
     private final SimulatedNode replica = new SimulatedNode(random, 1, _ -> 0, new ArrayList<>());
     private final SimulatedLoop loop =
             new SimulatedLoop(random, (address, socket) -> (address.getPort() == 1 ? primary : replica).accept(socket));
@@ -94,7 +95,47 @@ class ZoneSimulationTest {
         assertThat(read()).isLessThan(NODE_TIMEOUT_MS + 2_000);
     }
 
-    private void assertThatTheReplicaGetsAllReads() {
+    @Test
+void aReplicaThatLeavesOneReadToItsPrimaryGetsTheNext() {
+replica.copy(Copy.ASKS);
+assertThat(read()).isLessThan(FAST_MS);
+replica.start();
+
+assertThatTheReplicaGetsAllReads();
+}
+
+@Test
+void aReadBehindAnUnansweredWriteFollowsItToThePrimary() {
+assertThatTheReplicaGetsAllReads();
+int before = replica.reads();
+client.send("SET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
+stepOnly(replica);
+stepOnly(primary);
+
+assertThat(new String(client.take(), ISO_8859_1)).endsWith("of k\r\n");
+assertThat(replica.reads()).isEqualTo(before);
+}
+
+@Test
+void aWriteWaitsForAnEarlierReadAtTheReplica() {
+assertThatTheReplicaGetsAllReads();
+client.send("GET k\r\nSET k v\r\n".getBytes(ISO_8859_1));
+stepOnly(primary);
+assertThat(written).isEmpty();
+
+stepOnly(replica);
+stepOnly(primary);
+assertThat(written).containsExactly("v");
+}
+
+private void stepOnly(SimulatedNode node) {
+for (int i = 0; i < 300; i++) {
+loop.step();
+node.step();
+}
+}
+
+private void assertThatTheReplicaGetsAllReads() {
         int before = primary.reads();
         readFor(500);
         assertThat(primary.reads()).as("reads at the primary").isEqualTo(before);

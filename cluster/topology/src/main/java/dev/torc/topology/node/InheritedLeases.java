@@ -56,7 +56,9 @@ final class InheritedLeases {
         possibleHolders.addAll(replicas);
         if (predecessorEpoch == epoch - 1) {
             possibleHolders.remove(predecessor);
-        }
+        } else {
+strangersUntilNanos = Math.max(strangersUntilNanos, expiryNanos); // this node has missed an epoch, or led it
+}
     }
 
     /** Returns whether any such lease may still be valid. Once false, it stays so until the next {@link #lead}. */
