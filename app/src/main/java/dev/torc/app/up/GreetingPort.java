@@ -182,6 +182,7 @@ final class GreetingPort implements AutoCloseable {
                     null,
                     localHost,
                     "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
+                            + (e instanceof SocketTimeoutException ? "The machine may be frozen or overloaded. " : "")
                             + (context == null
                                     ? "Does it use TLS, unlike this machine?"
                                     : "All machines need TLS, with certificates that name them and allow client and server authentication, from a CA that is in every machine's --tls-ca"));
