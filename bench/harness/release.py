@@ -17,14 +17,14 @@ class Release(Kind):
     in_tables = False
 
     def __init__(self, commit, variable):
-        command = os.environ.get(variable) or f"{shlex.quote(_launcher(commit, variable))} server"
+        command = os.environ.get(variable) or f"{shlex.quote(launcher(commit, variable))} server"
         super().__init__(commit, f"env TORC_NO_BUILD=1 {command}", KINDS["torc"].settings)
 
     def version(self):
         return f"release {self.name}"
 
 
-def _launcher(commit, variable):
+def launcher(commit, variable="LAST_RELEASE"):
     built = subprocess.run(["scripts/build-commit", commit], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
     if built.returncode != 0:
         sys.exit(f"{commit} could not be built (expected: a build, or {variable}='…/torc server')")
