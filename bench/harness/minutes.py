@@ -181,7 +181,8 @@ def _prepare(server, state, load, client_core):
 
 
 def summary(results):
-    heads = ["p99 in ms", "median phase", "worst phase", "met no gap", "their median phase", "their worst", "CPU time"]
+    heads = ["p99 in ms", "median phase", "worst phase", "requests outside stalls"]
+    heads += ["median phase without stalls", "worst phase without stalls", "CPU time"]
     rows = []
     for r in results:
         share = sum(map(len, r.latencies(with_gaps=False))) / sum(map(len, r.phases))
@@ -222,4 +223,4 @@ def full_load(kinds, chosen):
 
 def by_phase(results):
     rows = [[r.name, *(f"{p99:.2f}" for p99 in r.p99s(with_gaps=False))] for r in results]
-    return table(["p99 in ms of the requests that met no gap", *PHASES], rows)
+    return table(["p99 in ms without VM stalls", *PHASES], rows)
