@@ -140,7 +140,7 @@ public final class ClusterCommand extends CommandGroup {
             List<String> lines = new ArrayList<>(
                     new StatusText(report, access.cluster(), ShownLoad.of(report, access.nodes())).lines());
             LocalReadShares.of(settings.nodes(), access.nodes()).forEach(replica -> lines.add(replica.line()));
-lines.addAll(settings.lines());
+            lines.addAll(settings.lines());
             machine.read().forEach(problem -> lines.addAll(List.of("", problem)));
             return lines;
         }
@@ -149,8 +149,12 @@ lines.addAll(settings.lines());
         Object data(ClusterReport report) throws IOException {
             return new ReportData(report, ShownLoad.of(report, access.nodes()))
                     .status(access.cluster())
-                    .put("localReads", LocalReadShares.of(settings.nodes(), access.nodes()).stream().map(LocalReadShares.Replica::data).toList())
-.put("settingProblems", settings.data())
+                    .put(
+                            "localReads",
+                            LocalReadShares.of(settings.nodes(), access.nodes()).stream()
+                                    .map(LocalReadShares.Replica::data)
+                                    .toList())
+                    .put("settingProblems", settings.data())
                     .put("machineProblems", machine.read());
         }
     }

@@ -1,18 +1,19 @@
 package dev.torc.app.cluster;
 
-import dev.torc.terminal.Json;
-import dev.torc.protocol.client.InfoReply;
-import dev.torc.nodes.Work;
-import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.NodeAccess;
-import java.util.StringJoiner;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.List;
-import java.io.IOException;
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.Work;
+import dev.torc.protocol.client.InfoReply;
+import dev.torc.terminal.Json;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+
 /** The share of reads that each replica has answered itself since its start, and why it left the others. */
 final class LocalReadShares {
     private static final int ANSWER_MS = 3_000;
@@ -45,9 +46,15 @@ final class LocalReadShares {
 
     /** Asks the replicas that have the setting. The rest of the status reports those that do not answer. */
     static List<Replica> of(List<NodeSettings> nodes, NodeAccess access) throws IOException {
-        List<NodeSettings> asked = nodes.stream().filter(each -> "yes".equals(each.values().get("local-reads"))).toList();
+        List<NodeSettings> asked = nodes.stream()
+                .filter(each -> "yes".equals(each.values().get("local-reads")))
+                .toList();
         Work.Step<NodeSettings, Optional<Replica>> step = each -> ask(each, access);
-        return asked.isEmpty() ? List.of() : Work.together(asked, step, () -> {}).stream().flatMap(Optional::stream).toList();
+        return asked.isEmpty()
+                ? List.of()
+                : Work.together(asked, step, () -> {}).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
     }
 
     private static Optional<Replica> ask(NodeSettings of, NodeAccess access) {

@@ -34,11 +34,11 @@ final class SettingProblems {
     private final List<Problem> problems = new ArrayList<>();
     private final List<Finding> smallNodes = new ArrayList<>();
     private final Map<String, String> clusterWide;
-private final List<NodeSettings> nodes;
+    private final List<NodeSettings> nodes;
 
     SettingProblems(Topology topology, List<NodeSettings> nodes) {
         this.nodes = nodes;
-clusterWide = clusterWide(nodes);
+        clusterWide = clusterWide(nodes);
         Set<String> names = new TreeSet<>(SCOPE.equalInShard());
         names.addAll(clusterWide.keySet());
         for (Shard shard : topology.shards()) {
@@ -168,10 +168,10 @@ clusterWide = clusterWide(nodes);
     }
 
     List<NodeSettings> nodes() {
-return nodes;
-}
+        return nodes;
+    }
 
-List<String> lines() {
+    List<String> lines() {
         return problems.stream()
                 .flatMap(problem -> Stream.of("", problem.shard + ": " + problem.message, "  " + problem.remedy))
                 .toList();

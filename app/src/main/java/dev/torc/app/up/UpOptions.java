@@ -107,10 +107,12 @@ final class UpOptions {
             description = "an option of 'torc manager', such as 'lost-data continue'; repeatable")
     List<String> managerOptions = List.of();
 
-    @Option(names = "--local-reads", description = "answer reads from this machine's copy, never stale; writes wait for the replicas")
-boolean hasLocalReads;
+    @Option(
+            names = "--local-reads",
+            description = "answer reads from this machine's copy, never stale; writes wait for the replicas")
+    boolean hasLocalReads;
 
-@Option(names = "--verbose", description = "print all log lines, not only warnings")
+    @Option(names = "--verbose", description = "print all log lines, not only warnings")
     boolean isVerbose;
 
     private @Nullable ProxyNeeds proxyNeeds;

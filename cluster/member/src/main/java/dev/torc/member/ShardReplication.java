@@ -1,7 +1,7 @@
 package dev.torc.member;
 
-import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.journal.JournalEnd;
@@ -38,7 +38,7 @@ final class ShardReplication implements ShardControl {
     private final Supplier<Health> health;
     private final RunningScripts scripts;
     private final HostedSessions sessions;
-private final LocalReads localReads;
+    private final LocalReads localReads;
     private final @Nullable JournalEnd stored;
 
     /**
@@ -57,7 +57,7 @@ private final LocalReads localReads;
         this.scripts = RunningScripts.of(server);
         this.sessions = HostedSessions.of(server);
         this.localReads = LocalReads.of(server);
-this.stored = stored;
+        this.stored = stored;
         this.clocks = clocks;
         this.encrypted = encrypted;
     }
@@ -149,7 +149,9 @@ this.stored = stored;
     @Override
     public @Nullable Watermark watermark() {
         ReplicaWatermarks.Watermark newest = replication.watermark();
-        return newest == null ? null : new Watermark(fromServer(newest.asOfNs()), newest.topologyEpoch(), newest.leaseNs());
+        return newest == null
+                ? null
+                : new Watermark(fromServer(newest.asOfNs()), newest.topologyEpoch(), newest.leaseNs());
     }
 
     @Override
@@ -171,7 +173,11 @@ this.stored = stored;
 
     @Override
     public void holdReadLease(Watermark watermark, long deadlineNanos, long wallMillis) {
-        localReads.hold(clocks.toServer(watermark.asOfNanos()), watermark.topologyEpoch(), clocks.toServer(deadlineNanos), wallMillis);
+        localReads.hold(
+                clocks.toServer(watermark.asOfNanos()),
+                watermark.topologyEpoch(),
+                clocks.toServer(deadlineNanos),
+                wallMillis);
     }
 
     @Override

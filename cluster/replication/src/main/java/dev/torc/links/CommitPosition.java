@@ -1,6 +1,7 @@
 package dev.torc.links;
 
 import dev.torc.memory.MemoryRange;
+
 /** The body of {@link MessageType#COMMIT}: the position before which a replica may show changes, in 8 bytes. */
 public final class CommitPosition {
     private CommitPosition() {}

@@ -28,7 +28,7 @@ public record Heartbeat(
         @Nullable Reads reads) {
     private static final int BYTES = 32;
     private static final int BYTES_WITH_READS = 64;
-private static final int BYTES_WITH_LEASE = 72;
+    private static final int BYTES_WITH_LEASE = 72;
 
     /**
      * What primary and replica need to answer reads in a cluster.
@@ -62,17 +62,17 @@ private static final int BYTES_WITH_LEASE = 72;
             to.appendLong(reads.topologyEpoch);
             to.appendLong(reads.definitions);
             to.appendLong(reads.asksForPromise ? 1 : 0);
-if (reads.leaseNs != Reads.NO_LEASES) {
-to.appendLong(reads.leaseNs);
-}
+            if (reads.leaseNs != Reads.NO_LEASES) {
+                to.appendLong(reads.leaseNs);
+            }
         }
     }
 
     /** @throws LinkException if the bytes are not a heartbeat */
     public static Heartbeat read(long address, long length) throws LinkException {
         if (length != BYTES && length != BYTES_WITH_READS && length != BYTES_WITH_LEASE) {
-            throw new LinkException(
-                    "heartbeat of " + length + " bytes (expected: " + BYTES + ", " + BYTES_WITH_READS + " or " + BYTES_WITH_LEASE + ")");
+            throw new LinkException("heartbeat of " + length + " bytes (expected: " + BYTES + ", " + BYTES_WITH_READS
+                    + " or " + BYTES_WITH_LEASE + ")");
         }
         MemoryRange body = new MemoryRange().set(address, length);
         Reads reads = length == BYTES
@@ -81,7 +81,8 @@ to.appendLong(reads.leaseNs);
                         body.getLong(address + 32),
                         body.getLong(address + 40),
                         body.getLong(address + 48),
-                        body.getLong(address + 56) != 0, length == BYTES_WITH_LEASE ? Math.max(0, body.getLong(address + 64)) : Reads.NO_LEASES);
+                        body.getLong(address + 56) != 0,
+                        length == BYTES_WITH_LEASE ? Math.max(0, body.getLong(address + 64)) : Reads.NO_LEASES);
         return new Heartbeat(
                 body.getLong(address),
                 body.getLong(address + 8),

@@ -1,17 +1,18 @@
 package dev.torc.replication;
 
-import java.util.Set;
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.replication.primary.ConnectedReplicas;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
  * Decides when replies to writes may be sent. {@code min-replicas-to-ack} replicas must have the write. In a cluster,
- * each process that could be promoted must have it, too, and nobody else may be primary yet. So must each holder of a read lease. Thread-safe.
+ * each process that could be promoted must have it, too, and nobody else may be primary yet. So must each holder of a
+ * read lease. Thread-safe.
  */
 final class Acknowledgements implements ReplyGate {
     private final LongSupplier nanoTime;
@@ -81,7 +82,9 @@ final class Acknowledgements implements ReplyGate {
      * @param areInherited whether replicas that do not follow this server may hold leases, so that nothing is safe
      */
     synchronized boolean awaitLeaseHolders(boolean areInUse, boolean areInherited, Set<String> holders) {
-        boolean isChanged = inheritsLeases != areInherited || holders.size() != leaseHolders.size() || !holders.containsAll(leaseHolders);
+        boolean isChanged = inheritsLeases != areInherited
+                || holders.size() != leaseHolders.size()
+                || !holders.containsAll(leaseHolders);
         hasReadLeases = areInUse;
         if (areInherited || leaseHolders.isEmpty() && !holders.isEmpty()) {
             atLeaseHolders = -1;
@@ -193,7 +196,7 @@ final class Acknowledgements implements ReplyGate {
     @Override
     public boolean isSafe(long position) {
         return position <= committed();
-}
+    }
 
     @Override
     public long timeoutNs() {

@@ -1,10 +1,9 @@
 package dev.torc.replication;
 
-import dev.torc.commands.feature.cluster.LocalReads;
-import java.util.Map;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.journal.Epoch;
@@ -24,6 +23,7 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -165,7 +165,7 @@ public final class ClusterRole {
 
     private void prepare(Order order) throws IOException {
         LocalReads.of(server).track(null);
-log.want();
+        log.want();
         if (order.empty) {
             empty();
         }

@@ -1,6 +1,5 @@
 package dev.torc.replication;
 
-import java.util.Map;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -11,6 +10,7 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.replication.replica.Target;
 import dev.torc.settings.BooleanSetting;
 import dev.torc.store.hashing.SlotSet;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ final class ReadGate {
 
     private volatile boolean isOver = true;
     private volatile boolean asksForPromises;
-private volatile @Nullable Map<String, Long> readLeases;
+    private volatile @Nullable Map<String, Long> readLeases;
     private volatile SlotSet watermarkSlots = SlotSet.NONE;
 
     /** Whether reads have stopped for another reason than a change of primaries, or for longer. */

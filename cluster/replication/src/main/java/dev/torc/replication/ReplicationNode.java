@@ -408,12 +408,14 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     @Override
-public void used(Client client, long address, int length) {
-connectedReplicas.used(client, address, length);
-}
+    public void used(Client client, long address, int length) {
+        connectedReplicas.used(client, address, length);
+    }
 
-private boolean wantAcknowledgements() {
-        return gate.wantReplicas() || gate.readLeaseHolders() > 0 || inSync.areAsked()
+    private boolean wantAcknowledgements() {
+        return gate.wantReplicas()
+                || gate.readLeaseHolders() > 0
+                || inSync.areAsked()
                 || postponed.any()
                 || failover.state() == Failover.State.WAITING;
     }
@@ -428,9 +430,9 @@ private boolean wantAcknowledgements() {
         boolean wereAsked = inSync.areAsked();
         inSync.progress();
         if (gate.update(connectedReplicas, onDisk) || wereAsked) {
-if (gate.hasReadLeases()) {
-connectedReplicas.commitMoved();
-}
+            if (gate.hasReadLeases()) {
+                connectedReplicas.commitMoved();
+            }
             torc.persistence().replyGateMoved();
         }
     }

@@ -1,10 +1,12 @@
 package dev.torc.replication;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The nodes of a shard that is short of memory learn which keys the others serve. */
 class SharedUsesTest {
     private static final String[] COUNTING = {"maxmemory-policy allkeys-lfu", "lfu-log-factor 0", "lfu-decay-time 0"};
@@ -18,7 +20,10 @@ class SharedUsesTest {
             two.follow(primary);
             primary.ask("debug populate 4000 key 1000");
             primary.ask("config set maxmemory " + Long.parseLong(primary.info("used_memory")) * 5 / 4);
-            FollowTest.awaitTrue(() -> one.digest() == primary.digest() && two.digest() == primary.digest() && one.isLinked() && two.isLinked());
+            FollowTest.awaitTrue(() -> one.digest() == primary.digest()
+                    && two.digest() == primary.digest()
+                    && one.isLinked()
+                    && two.isLinked());
             String unread = primary.ask("object freq key:0");
 
             FollowTest.awaitTrue(() -> {

@@ -76,9 +76,9 @@ final class JournalSink implements ChangeSink {
         Writer writer = writers.get();
         writer.appender.endGroup();
         writer.grouping = false;
-if (!guardsReads.getAsBoolean()) {
-return;
-}
+        if (!guardsReads.getAsBoolean()) {
+            return;
+        }
         long end = writer.appender.endPosition();
         if (writer.changes > Writer.REMEMBERED) {
             recent.changedAll(end);
@@ -98,7 +98,7 @@ return;
             return;
         }
         if (MarkNotes.isBookkeeping(change)) {
-return;
+            return;
         }
         boolean hasKey = change.keyLength() > 0;
         if (!writer.grouping) {

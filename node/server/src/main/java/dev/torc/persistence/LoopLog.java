@@ -127,10 +127,10 @@ public final class LoopLog implements WriteLog {
         return server.replication().gate().guardsReads();
     }
 
-@Override
-public boolean hasReadLeases() {
-return server.replication().gate().hasReadLeases();
-}
+    @Override
+    public boolean hasReadLeases() {
+        return server.replication().gate().hasReadLeases();
+    }
 
     @Override
     public void saw(long hash) {

@@ -27,7 +27,7 @@ public final class ClusterSettings extends SettingGroup {
     public final BooleanSetting requireFullCoverage;
     public final BooleanSetting allowReadsWhenDown;
     public final BooleanSetting localReads;
-public final BooleanSetting multiSlotCommands;
+    public final BooleanSetting multiSlotCommands;
     public final SlotStatsSetting slotStats;
 
     ClusterSettings() {
@@ -100,8 +100,10 @@ public final BooleanSetting multiSlotCommands;
                         "cluster-allow-reads-when-down",
                         "Serve reads while the cluster is down, or this node cannot bound its staleness"),
                 false);
-        localReads = flag(own("local-reads", "Make reads at replicas linearizable; writes wait for them. See local-reads.md"), false);
-multiSlotCommands = flag(
+        localReads = flag(
+                own("local-reads", "Make reads at replicas linearizable; writes wait for them. See local-reads.md"),
+                false);
+        multiSlotCommands = flag(
                 own(
                         "cluster-multi-slot-commands",
                         "Allow cross-slot commands if one node owns all the slots; see cluster-clients.md"),

@@ -32,8 +32,8 @@ final class SimulatedNode {
         CURRENT,
         /** Its data is too old, and it names the primary. */
         REDIRECTS,
-/** It is healthy, but leaves the read to its primary. */
-ASKS,
+        /** It is healthy, but leaves the read to its primary. */
+        ASKS,
         /** Its data is too old, and it knows no primary. */
         REFUSES
     }

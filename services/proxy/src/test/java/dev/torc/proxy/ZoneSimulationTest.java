@@ -48,7 +48,7 @@ class ZoneSimulationTest {
 
     private final Random random = new Random(Long.getLong("torc.seed", 1));
     private final List<String> written = new ArrayList<>();
-private final SimulatedNode primary = new SimulatedNode(random, 0, _ -> 0, written);
+    private final SimulatedNode primary = new SimulatedNode(random, 0, _ -> 0, written);
     private final SimulatedNode replica = new SimulatedNode(random, 1, _ -> 0, new ArrayList<>());
     private final SimulatedLoop loop =
             new SimulatedLoop(random, (address, socket) -> (address.getPort() == 1 ? primary : replica).accept(socket));
@@ -96,46 +96,46 @@ private final SimulatedNode primary = new SimulatedNode(random, 0, _ -> 0, writt
     }
 
     @Test
-void aReplicaThatLeavesOneReadToItsPrimaryGetsTheNext() {
-replica.copy(Copy.ASKS);
-assertThat(read()).isLessThan(FAST_MS);
-replica.start();
+    void aReplicaThatLeavesOneReadToItsPrimaryGetsTheNext() {
+        replica.copy(Copy.ASKS);
+        assertThat(read()).isLessThan(FAST_MS);
+        replica.start();
 
-assertThatTheReplicaGetsAllReads();
-}
+        assertThatTheReplicaGetsAllReads();
+    }
 
-@Test
-void aReadBehindAnUnansweredWriteFollowsItToThePrimary() {
-assertThatTheReplicaGetsAllReads();
-int before = replica.reads();
-client.send("SET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
-stepOnly(replica);
-stepOnly(primary);
+    @Test
+    void aReadBehindAnUnansweredWriteFollowsItToThePrimary() {
+        assertThatTheReplicaGetsAllReads();
+        int before = replica.reads();
+        client.send("SET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
+        stepOnly(replica);
+        stepOnly(primary);
 
-assertThat(new String(client.take(), ISO_8859_1)).endsWith("of k\r\n");
-assertThat(replica.reads()).isEqualTo(before);
-}
+        assertThat(new String(client.take(), ISO_8859_1)).endsWith("of k\r\n");
+        assertThat(replica.reads()).isEqualTo(before);
+    }
 
-@Test
-void aWriteWaitsForAnEarlierReadAtTheReplica() {
-assertThatTheReplicaGetsAllReads();
-client.send("GET k\r\nSET k v\r\n".getBytes(ISO_8859_1));
-stepOnly(primary);
-assertThat(written).isEmpty();
+    @Test
+    void aWriteWaitsForAnEarlierReadAtTheReplica() {
+        assertThatTheReplicaGetsAllReads();
+        client.send("GET k\r\nSET k v\r\n".getBytes(ISO_8859_1));
+        stepOnly(primary);
+        assertThat(written).isEmpty();
 
-stepOnly(replica);
-stepOnly(primary);
-assertThat(written).containsExactly("v");
-}
+        stepOnly(replica);
+        stepOnly(primary);
+        assertThat(written).containsExactly("v");
+    }
 
-private void stepOnly(SimulatedNode node) {
-for (int i = 0; i < 300; i++) {
-loop.step();
-node.step();
-}
-}
+    private void stepOnly(SimulatedNode node) {
+        for (int i = 0; i < 300; i++) {
+            loop.step();
+            node.step();
+        }
+    }
 
-private void assertThatTheReplicaGetsAllReads() {
+    private void assertThatTheReplicaGetsAllReads() {
         int before = primary.reads();
         readFor(500);
         assertThat(primary.reads()).as("reads at the primary").isEqualTo(before);

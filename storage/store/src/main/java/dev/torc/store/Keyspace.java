@@ -44,7 +44,7 @@ public final class Keyspace {
     private final int partitionBits;
     private final PageHeap pages;
     private final Hasher hasher;
-private final SharedUses sharedUses = new SharedUses(this);
+    private final SharedUses sharedUses = new SharedUses(this);
     private final Partition[] partitions;
     private final KeyspaceMemory memory;
     private final KeyspaceWalks walks;
@@ -503,10 +503,10 @@ private final SharedUses sharedUses = new SharedUses(this);
     }
 
     public SharedUses sharedUses() {
-return sharedUses;
-}
+        return sharedUses;
+    }
 
-/** Sets who keeps the passing notes. Any thread may call this. */
+    /** Sets who keeps the passing notes. Any thread may call this. */
     public void passingNotes(PassingNotes to) {
         passingNotes = to;
     }

@@ -315,9 +315,9 @@ public final class Partition extends PartitionCounters {
             int used = evictor.onHit(state, key.hash(), nowMs);
             if (used != state) {
                 Index.setState(slot, value, used);
-if (access == Access.READ) {
-keyspace.sharedUses().read(db, key);
-}
+                if (access == Access.READ) {
+                    keyspace.sharedUses().read(db, key);
+                }
             }
             if (keyspace.compression() != null) {
                 compressed.used(key.hash(), record);
@@ -355,7 +355,8 @@ keyspace.sharedUses().read(db, key);
 
     /** Returns whether an entry, or any of its fields, has expired by a time. */
     public boolean hasExpiredPart(long record, long atMs) {
-        return Record.isExpired(record, atMs) || Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, atMs);
+        return Record.isExpired(record, atMs)
+                || Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, atMs);
     }
 
     /** Counts another node's read of a key for eviction, and has no other effect. */

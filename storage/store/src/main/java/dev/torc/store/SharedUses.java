@@ -1,13 +1,14 @@
 package dev.torc.store;
 
-import dev.torc.store.hashing.Key;
-import java.util.Arrays;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.ByteBuffer;
-import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.memory.Memory;
+import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Tells the other nodes of a shard which keys were read, so that the primary does not evict what its replicas serve,
  * and its successor knows the hot keys. Thread-safe.

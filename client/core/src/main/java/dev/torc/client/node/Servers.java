@@ -181,7 +181,8 @@ public final class Servers implements AutoCloseable {
                 Result result = attempt.sent.await(attempt.deadline);
                 Node moved = movedTo(discovery, result, attempt.target);
                 boolean refused = moved == null ? isRefused(discovery, result.failure()) : round >= QUICK_ROUNDS;
-                boolean elsewhere = !isLeftToPrimary(result, attempt.target) && avoidsReplica(attempt.target, result.failure(), moved != null || refused);
+                boolean elsewhere = !isLeftToPrimary(result, attempt.target)
+                        && avoidsReplica(attempt.target, result.failure(), moved != null || refused);
                 if (moved != null && !refused) {
                     to[i] = moved;
                     open[again++] = i;
@@ -297,19 +298,21 @@ public final class Servers implements AutoCloseable {
     }
 
     /** Returns whether a replica with {@code local-reads} has redirected this one read, which is no fault. */
-private static boolean isLeftToPrimary(Result result, Target by) {
-return by.isReplica() && result.failure() instanceof ServerException error && String.valueOf(error.getMessage()).startsWith("ASK ");
-}
+    private static boolean isLeftToPrimary(Result result, Target by) {
+        return by.isReplica()
+                && result.failure() instanceof ServerException error
+                && String.valueOf(error.getMessage()).startsWith("ASK ");
+    }
 
-/** Returns the owner of a key whose request was redirected, or null if it was not. */
+    /** Returns the owner of a key whose request was redirected, or null if it was not. */
     private static @Nullable Node movedTo(Discovery discovery, Result result, Target by) {
         if (result.failure() instanceof ServerException error) {
             String[] words = String.valueOf(error.getMessage()).split(" ", -1);
             boolean hasMoved = words[0].equals("MOVED");
-if (words.length == 3 && (hasMoved || isLeftToPrimary(result, by))) {
-if (hasMoved) {
-discovery.lookSoon();
-}
+            if (words.length == 3 && (hasMoved || isLeftToPrimary(result, by))) {
+                if (hasMoved) {
+                    discovery.lookSoon();
+                }
                 int colon = words[2].lastIndexOf(':');
                 String host = words[2].substring(0, colon);
                 return discovery.node(

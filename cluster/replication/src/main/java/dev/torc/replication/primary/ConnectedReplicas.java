@@ -53,7 +53,7 @@ public final class ConnectedReplicas {
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong sentBefore = new AtomicLong();
     private volatile @Nullable Watermarks watermarks;
-private volatile LongSupplier committed = () -> -1;
+    private volatile LongSupplier committed = () -> -1;
     private volatile Runnable onAnswer = () -> {};
     private volatile long lastLeftNs;
     private volatile String lastRefusal = "";
@@ -414,11 +414,11 @@ private volatile LongSupplier committed = () -> -1;
     /** Returns the part of a heartbeat about reads, or null if the replica gets none. */
     Heartbeat.@Nullable Reads readsFor(ConnectedReplica replica) {
         Watermarks inCluster = watermarks;
-if (inCluster == null || replica.formatLevel() < FormatLevel.BOUNDED_READS) {
-return null;
-}
-Heartbeat.Reads reads = inCluster.of(replica.process(), replica.clockNs);
-return replica.formatLevel() < FormatLevel.LOCAL_READS ? reads.withoutLeases() : reads;
+        if (inCluster == null || replica.formatLevel() < FormatLevel.BOUNDED_READS) {
+            return null;
+        }
+        Heartbeat.Reads reads = inCluster.of(replica.process(), replica.clockNs);
+        return replica.formatLevel() < FormatLevel.LOCAL_READS ? reads.withoutLeases() : reads;
     }
 
     boolean wantAcknowledgements() {

@@ -1,6 +1,5 @@
 package dev.torc.replication.primary;
 
-import dev.torc.store.SharedUses;
 import dev.torc.commands.call.ServerState;
 import dev.torc.feed.CopyOrder;
 import dev.torc.feed.Feed;
@@ -19,6 +18,7 @@ import dev.torc.links.Start;
 import dev.torc.links.Start.Mode;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
+import dev.torc.store.SharedUses;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.text.Plural;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class ReplicaSender implements AutoCloseable {
     private final Buffer frames;
     private final Buffer body;
     private final Downgrade downgrade;
-private final SharedUses.Peer uses;
+    private final SharedUses.Peer uses;
     private final LoopDelegation delegation;
     private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
@@ -102,17 +102,17 @@ private final SharedUses.Peer uses;
         this.wakeLoop = delegation::wake;
         this.frames = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
-this.uses = keyspace.sharedUses().newPeer();
-}
+        this.uses = keyspace.sharedUses().newPeer();
+    }
 
-SharedUses.Peer uses() {
-return uses;
-}
+    SharedUses.Peer uses() {
+        return uses;
+    }
 
-/** Sends what is due soon. Any thread may call this. */
-void wake() {
-delegation.wake();
-}
+    /** Sends what is due soon. Any thread may call this. */
+    void wake() {
+        delegation.wake();
+    }
 
     /** Asks the replica to report its position at once. Any thread may call this. */
     void askToAcknowledge() {
@@ -147,7 +147,7 @@ delegation.wake();
     @Override
     public void close() {
         uses.close();
-frames.close();
+        frames.close();
         body.close();
     }
 
@@ -327,30 +327,31 @@ frames.close();
         if (asked || nowNs - nextHeartbeatNs >= 0 || busy && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
             askToAcknowledge = false;
             sendUses();
-heartbeat(feed.position(), asked, forDisk, nowNs, busy);
-}
-long committed = Math.min(feed.position(), connectedReplicas.committed());
-if (committed > sentCommit) {
-sentCommit = committed;
-body.appendLong(committed);
-sendUnacknowledged(MessageType.COMMIT);
-}
-out.flush();
-}
+            heartbeat(feed.position(), asked, forDisk, nowNs, busy);
+        }
+        long committed = Math.min(feed.position(), connectedReplicas.committed());
+        if (committed > sentCommit) {
+            sentCommit = committed;
+            body.appendLong(committed);
+            sendUnacknowledged(MessageType.COMMIT);
+        }
+        out.flush();
+    }
 
-/** Even an empty message is sent, because it asks for the replica's keys. */
-private void sendUses() throws IOException {
-if (replica.formatLevel() >= FormatLevel.LOCAL_READS && keyspace.sharedUses().areNeeded()) {
-byte[] keys = uses.take();
-body.append(keys, 0, keys.length);
-sendUnacknowledged(MessageType.USES);
-}
-}
+    /** Even an empty message is sent, because it asks for the replica's keys. */
+    private void sendUses() throws IOException {
+        if (replica.formatLevel() >= FormatLevel.LOCAL_READS
+                && keyspace.sharedUses().areNeeded()) {
+            byte[] keys = uses.take();
+            body.append(keys, 0, keys.length);
+            sendUnacknowledged(MessageType.USES);
+        }
+    }
 
-private void sendUnacknowledged(MessageType type) throws IOException {
-out.send(type, false, false, epoch, body.address(), body.length());
-body.clear();
-}
+    private void sendUnacknowledged(MessageType type) throws IOException {
+        out.send(type, false, false, epoch, body.address(), body.length());
+        body.clear();
+    }
 
     /** Whether to ask for the replica's disk now. Replicas of the first two levels would refuse the question. */
     private boolean takeDiskWish(long sent) {
@@ -368,11 +369,11 @@ body.clear();
         long end = journal.endPosition();
         new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), server.wallMs(), nowNs, reads).write(body);
         if (reads == null || reads.leaseNs() == Heartbeat.Reads.NO_LEASES) {
-sentCommit = Long.MAX_VALUE;
-} else if (sentCommit == Long.MAX_VALUE) {
-sentCommit = -1;
-}
-boolean acknowledge = asked || connectedReplicas.wantAcknowledgements();
+            sentCommit = Long.MAX_VALUE;
+        } else if (sentCommit == Long.MAX_VALUE) {
+            sentCommit = -1;
+        }
+        boolean acknowledge = asked || connectedReplicas.wantAcknowledgements();
         out.send(MessageType.HEARTBEAT, acknowledge, forDisk, epoch, body.address(), body.length());
         body.clear();
         long pingSeconds = server.settings().replication.pingPeriod.longValue();

@@ -20,10 +20,10 @@ final class CatchUp implements AutoCloseable {
 
     private final boolean isOn;
     private final FrameBatch batch;
-private final LeaseTracker leases;
+    private final LeaseTracker leases;
 
     CatchUp(Keyspace keyspace, LaneThreads workers, LeaseTracker leases) {
-this.leases = leases;
+        this.leases = leases;
         this.isOn = workers.count() > 1;
         this.batch = new FrameBatch(keyspace, workers, workers.count());
     }
@@ -51,8 +51,8 @@ this.leases = leases;
     void finish(ReplicaAppender to, long nowMs, FrameBatch.OneByOne oneByOne) throws IOException {
         if (hasFrames()) {
             leases.markAll(Long.MAX_VALUE);
-batch.apply(to, nowMs, oneByOne);
-leases.markAll(to.end());
+            batch.apply(to, nowMs, oneByOne);
+            leases.markAll(to.end());
         }
     }
 

@@ -1,15 +1,16 @@
 package dev.torc.replication.replica;
 
-import dev.torc.store.marks.MarkNotes;
-import dev.torc.store.ChangeReplay;
-import dev.torc.store.Change;
-import dev.torc.links.Heartbeat;
 import dev.torc.commands.call.ServerState;
-import dev.torc.journal.Effects;
-import dev.torc.store.hashing.Hasher;
 import dev.torc.commands.feature.cluster.LeasedCopy;
 import dev.torc.commands.feature.cluster.LocalReads;
+import dev.torc.journal.Effects;
+import dev.torc.links.Heartbeat;
+import dev.torc.store.Change;
+import dev.torc.store.ChangeReplay;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.marks.MarkNotes;
 import org.jspecify.annotations.Nullable;
+
 /** Keeps a replica's {@link LeasedCopy} up to date with its link. Only the link's thread uses it. */
 final class LeaseTracker implements AutoCloseable {
     private final LocalReads reads;

@@ -1,13 +1,11 @@
 package dev.torc.replication.replica;
 
-import java.nio.charset.StandardCharsets;
-import dev.torc.links.CommitPosition;
-import dev.torc.store.SharedUses;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.call.environment.Replication.Primary;
 import dev.torc.journal.BadFrameException;
 import dev.torc.journal.PositionGoneException;
+import dev.torc.links.CommitPosition;
 import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.Heartbeat;
@@ -22,6 +20,7 @@ import dev.torc.retry.Backoff;
 import dev.torc.settings.ReplicationSettings;
 import dev.torc.store.Compression;
 import dev.torc.store.FormatLevel;
+import dev.torc.store.SharedUses;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,6 +28,7 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -84,8 +84,8 @@ public final class PrimaryLink {
     private final Runnable onApplied;
     private final ReplicationJournal log;
     private final ReplicaData data;
-private final LeaseTracker leases;
-private final SharedUses.Peer uses;
+    private final LeaseTracker leases;
+    private final SharedUses.Peer uses;
     private final Thread thread;
 
     /** Changed only by {@link #enter} and {@link #stop}, under this object's monitor. */
@@ -146,8 +146,8 @@ private final SharedUses.Peer uses;
 
     private long epoch;
 
-/** Whether a message has asked for an acknowledgement, which waits for the messages behind it. */
-private boolean owesAcknowledgement;
+    /** Whether a message has asked for an acknowledgement, which waits for the messages behind it. */
+    private boolean owesAcknowledgement;
 
     /** Whether the next request asks the other server, which is still a replica, to become the primary. */
     private boolean asksToLead;
@@ -179,8 +179,8 @@ private boolean owesAcknowledgement;
         this.onApplied = onApplied;
         this.log = log;
         this.leases = new LeaseTracker(server);
-this.uses = server.keyspace().sharedUses().newPeer();
-this.data = new ReplicaData(server, log, leases, isPartial, this::isStopped);
+        this.uses = server.keyspace().sharedUses().newPeer();
+        this.data = new ReplicaData(server, log, leases, isPartial, this::isStopped);
         this.heardNs = server.nanoTime();
         this.thread =
                 Thread.ofPlatform().name("torc-primary-" + primary).daemon().unstarted(this::run);
@@ -377,8 +377,8 @@ this.data = new ReplicaData(server, log, leases, isPartial, this::isStopped);
             try (Inbox messages = Login.link(open, server, "FOLLOW", request().arguments());
                     LaneThreads workers = new LaneThreads(server.process().eventLoops(), primary);
                     CatchUp catchUp = new CatchUp(server.keyspace(), workers, leases);
-leases;
-uses) {
+                    leases;
+                    uses) {
                 inbox = messages;
                 acknowledgeTo(open.getOutputStream());
                 receiveAll(messages, workers, catchUp);
@@ -483,8 +483,8 @@ uses) {
             }
             case HEARTBEAT -> heartbeat(Heartbeat.read(messages.body(), messages.length()));
             case COMMIT -> leases.commit(CommitPosition.read(messages.body(), messages.length()));
-case USES -> exchangeUses(messages);
-case CHANGES, HOLD -> throw new LinkException(type + " (expected: what a primary sends to its replica)");
+            case USES -> exchangeUses(messages);
+            case CHANGES, HOLD -> throw new LinkException(type + " (expected: what a primary sends to its replica)");
         }
         boolean waitsForSync = messages.asksToAcknowledge() && syncsAlways();
         if (messages.asksForDisk() || waitsForSync) {
@@ -504,21 +504,21 @@ case CHANGES, HOLD -> throw new LinkException(type + " (expected: what a primary
             syncWanted = applied();
         }
         owesAcknowledgement |= messages.asksToAcknowledge();
-if (messages.asksForDisk() || owesAcknowledgement && !messages.hasMore()) {
-owesAcknowledgement = false;
-acknowledge();
-}
-}
+        if (messages.asksForDisk() || owesAcknowledgement && !messages.hasMore()) {
+            owesAcknowledgement = false;
+            acknowledge();
+        }
+    }
 
-private void exchangeUses(Inbox message) throws IOException {
-uses.receive(message.body(), message.length(), server.wallMs());
-String keys = new String(uses.take(), StandardCharsets.ISO_8859_1);
-synchronized (this) {
-if (out != null && !keys.isEmpty()) {
-out.write(Login.command(List.of("REPLCONF", "USED", keys)));
-}
-}
-}
+    private void exchangeUses(Inbox message) throws IOException {
+        uses.receive(message.body(), message.length(), server.wallMs());
+        String keys = new String(uses.take(), StandardCharsets.ISO_8859_1);
+        synchronized (this) {
+            if (out != null && !keys.isEmpty()) {
+                out.write(Login.command(List.of("REPLCONF", "USED", keys)));
+            }
+        }
+    }
 
     private boolean syncsAlways() {
         return server.settings().persistence.appendOnly.isOn()
@@ -529,7 +529,7 @@ out.write(Login.command(List.of("REPLCONF", "USED", keys)));
         long nowNs = server.nanoTime();
         lag.heartbeat(beat, applied(), !data.isPartial());
         leases.heartbeat(beat, applied(), nowNs);
-watermarks.heartbeat(beat, MetadataVersion.of(server), nowNs);
+        watermarks.heartbeat(beat, MetadataVersion.of(server), nowNs);
         Heartbeat.Reads reads = beat.reads();
         reportsClock = reads != null;
         if (reads != null && reads.asksForPromise() && promises.give(nowNs)) {

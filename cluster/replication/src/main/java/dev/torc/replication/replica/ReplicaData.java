@@ -56,7 +56,7 @@ final class ReplicaData {
     private final Keyspace keyspace;
     private final ReplicationJournal log;
     private final GroupApplier applier;
-private final LeaseTracker leases;
+    private final LeaseTracker leases;
     private final FrameBatch.OneByOne oneByOne = this::applyOneByOne;
     private final Runnable append = () -> Objects.requireNonNull(this.appender).append();
     private final BooleanSupplier isStopped;
@@ -80,8 +80,13 @@ private final LeaseTracker leases;
      * @param isPartial whether the keyspace has an unfinished copy that another link began
      * @param isStopped asked while the journal has no room
      */
-    ReplicaData(ServerState server, ReplicationJournal log, LeaseTracker leases, boolean isPartial, BooleanSupplier isStopped) {
-this.leases = leases;
+    ReplicaData(
+            ServerState server,
+            ReplicationJournal log,
+            LeaseTracker leases,
+            boolean isPartial,
+            BooleanSupplier isStopped) {
+        this.leases = leases;
         this.isStopped = isStopped;
         this.server = server;
         this.keyspace = server.keyspace();
@@ -386,7 +391,7 @@ this.leases = leases;
                 LockSupport.parkNanos(this, ROOM_WAIT_NS);
             }
             leases.mark(at, to.end() + FrameCheck.span(at));
-applier.apply(at, append, nowMs);
+            applier.apply(at, append, nowMs);
             at += bytes;
         }
     }

@@ -23,7 +23,7 @@ public final class ReplicaWatermarks {
      * @param topologyEpoch the primary's topology
      * @param leaseNs the length of the read lease from that time on, or 0
      */
-public record Watermark(long position, long asOfNs, long topologyEpoch, long leaseNs) {}
+    public record Watermark(long position, long asOfNs, long topologyEpoch, long leaseNs) {}
 
     private final Deque<Watermark> waiting = new ArrayDeque<>();
     private volatile @Nullable Watermark reached;
@@ -36,7 +36,8 @@ public record Watermark(long position, long asOfNs, long topologyEpoch, long lea
         } else if (reads.watermarkNs() != Heartbeat.Reads.NO_TIME
                 && reads.watermarkNs() <= nowNs
                 && reads.definitions() <= own.definitions()) {
-            add(new Watermark(beat.position(), reads.watermarkNs(), reads.topologyEpoch(), Math.max(0, reads.leaseNs())));
+            add(new Watermark(
+                    beat.position(), reads.watermarkNs(), reads.topologyEpoch(), Math.max(0, reads.leaseNs())));
         }
     }
 

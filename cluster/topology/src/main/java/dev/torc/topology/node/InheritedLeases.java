@@ -1,13 +1,14 @@
 package dev.torc.topology.node;
 
-import java.util.List;
-import java.util.HashSet;
-import java.util.Set;
-import dev.torc.topology.ShardControl.ReplicaProgress;
-import dev.torc.topology.Shard;
-import dev.torc.topology.Topology;
-import dev.torc.topology.Timing;
 import dev.torc.topology.Node;
+import dev.torc.topology.Shard;
+import dev.torc.topology.ShardControl.ReplicaProgress;
+import dev.torc.topology.Timing;
+import dev.torc.topology.Topology;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 /**
  * The read leases of earlier primaries, which a new one must outwait. A failover can be faster than their expiry, after
  * a handover or a refused connection.
@@ -57,8 +58,9 @@ final class InheritedLeases {
         if (predecessorEpoch == epoch - 1) {
             possibleHolders.remove(predecessor);
         } else {
-strangersUntilNanos = Math.max(strangersUntilNanos, expiryNanos); // this node has missed an epoch, or led it
-}
+            strangersUntilNanos =
+                    Math.max(strangersUntilNanos, expiryNanos); // this node has missed an epoch, or led it
+        }
     }
 
     /** Returns whether any such lease may still be valid. Once false, it stays so until the next {@link #lead}. */

@@ -55,7 +55,7 @@ public final class LocalNode {
     private final Registration registration;
     private final KnownTopology known;
     private final ReplicaReads replicaReads;
-private final InheritedLeases inheritedLeases = new InheritedLeases();
+    private final InheritedLeases inheritedLeases = new InheritedLeases();
     private final long startedNanos;
     private Topology stored = Topology.EMPTY;
     private Consumer<Relation> onRelation = _ -> {};
@@ -326,7 +326,7 @@ private final InheritedLeases inheritedLeases = new InheritedLeases();
             readLease(); // writes wait for the answer, so it is on its way while the topology is shown
         }
         inheritedLeases.adopt(next, id(), timing, clocks.nanos());
-role.adopt(next);
+        role.adopt(next);
         onTopology.accept(next);
         decide();
         role.tick(clocks.nanos()); // held slots are redirected now
@@ -453,10 +453,10 @@ role.adopt(next);
     }
 
     InheritedLeases inheritedLeases() {
-return inheritedLeases;
-}
+        return inheritedLeases;
+    }
 
-ReplicaReads replicaReads() {
+    ReplicaReads replicaReads() {
         return replicaReads;
     }
 

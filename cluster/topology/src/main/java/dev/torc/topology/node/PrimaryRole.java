@@ -260,7 +260,7 @@ final class PrimaryRole implements Role {
             leads = true;
             leadsSinceNanos = now;
             readLeases.begin(epoch, node.replicasOf(shard), now);
-control.lead(epoch, beginsEmpty);
+            control.lead(epoch, beginsEmpty);
         }
     }
 

@@ -1,10 +1,11 @@
 package dev.torc.topology.node;
 
-import java.util.Map;
-import java.util.List;
-import dev.torc.topology.ShardControl.ReplicaProgress;
-import dev.torc.topology.ShardControl.ReadGrants;
 import dev.torc.topology.ShardControl;
+import dev.torc.topology.ShardControl.ReadGrants;
+import dev.torc.topology.ShardControl.ReplicaProgress;
+import java.util.List;
+import java.util.Map;
+
 /** A primary's part in local reads: turns read leases on and off, and tells replication whom to wait for. */
 final class ReadGrantor {
     private final ShardControl control;
@@ -48,10 +49,12 @@ final class ReadGrantor {
         } else if (announcedNanos == 0) {
             announcedNanos = grants.areInUse() ? now : 0;
         } else if (!isAnnouncementHeard) {
-            isAnnouncementHeard = inSync.counted().stream()
-                    .allMatch(process -> inSync.hasAnswered(process, announcedNanos));
+            isAnnouncementHeard =
+                    inSync.counted().stream().allMatch(process -> inSync.hasAnswered(process, announcedNanos));
         }
-        List<ReplicaProgress> listed = connected.stream().filter(replica -> inSync.isListed(replica.process())).toList();
+        List<ReplicaProgress> listed = connected.stream()
+                .filter(replica -> inSync.isListed(replica.process()))
+                .toList();
         Map<String, Long> holders = leases.renew(listed, isAnnouncementHeard ? limitNanos : 0, now);
         boolean waits = inherited.mayBeValid(connected, now);
         grants = new ReadGrants(isWanted || waits || !holders.isEmpty(), waits, holders);

@@ -1,13 +1,14 @@
 package dev.torc.topology.node;
 
-import java.util.List;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.Map;
+import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl.ReplicaProgress;
 import dev.torc.topology.Timing;
-import dev.torc.topology.Node;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /**
  * Decides which replicas hold a read lease from this primary. Each holder delays every write by its own lag, so a lease
  * runs from the last moment at which its holder was known to keep up, and a replica that keeps falling behind is barred

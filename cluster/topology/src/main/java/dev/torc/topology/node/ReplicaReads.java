@@ -62,10 +62,10 @@ final class ReplicaReads {
                 slotsEpoch = topology.epoch();
                 control.serveReadsOf(topology.slots(shard));
             }
-if (watermark.leaseNanos() > 0) {
-long expiry = watermark.asOfNanos() + watermark.leaseNanos() * 7 / 8; // this clock may be slower
-control.holdReadLease(watermark, expiry, sleep.wallMillisAt(expiry, now));
-}
+            if (watermark.leaseNanos() > 0) {
+                long expiry = watermark.asOfNanos() + watermark.leaseNanos() * 7 / 8; // this clock may be slower
+                control.holdReadLease(watermark, expiry, sleep.wallMillisAt(expiry, now));
+            }
         }
         long until = asOfNanos == 0 ? 0 : asOfNanos + timing.replicaReadsNanos();
         control.serveReadsUntil(until, sleep.wallMillisAt(until, now));

@@ -13,9 +13,9 @@ record ReplicaRole(LocalNode node, String shard, Node primary, long epoch) imple
 
     @Override
     public void tick(long nowNanos) {
-if (node.control().hasFollowed()) {
-node.inheritedLeases().follows(primary.id(), epoch);
-}
+        if (node.control().hasFollowed()) {
+            node.inheritedLeases().follows(primary.id(), epoch);
+        }
         if (node.isForeign()) {
             node.control().serveReadsUntil(0, 0);
         } else {

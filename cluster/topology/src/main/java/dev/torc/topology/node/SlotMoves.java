@@ -106,7 +106,7 @@ final class SlotMoves {
                 transfers.release(leaving);
             }
             leaving = next;
-isAboutToEnd = false;
+            isAboutToEnd = false;
             state = State.COPYING;
             pauseNanos.reset();
             pausedUntilNanos = 0;
@@ -135,7 +135,9 @@ isAboutToEnd = false;
                         == Objects.requireNonNull(topology.shard(move.to())).epoch();
         switch (state) {
             case COPYING -> {
-isAboutToEnd = progress.stage() == Stage.READY ? now >= pausedUntilNanos : isAboutToEnd && progress.stage() == Stage.COPYING;
+                isAboutToEnd = progress.stage() == Stage.READY
+                        ? now >= pausedUntilNanos
+                        : isAboutToEnd && progress.stage() == Stage.COPYING;
                 if (mayHold && progress.stage() == Stage.READY && now >= pausedUntilNanos) {
                     state = State.HOLDING;
                     sinceNanos = now;
@@ -163,7 +165,7 @@ isAboutToEnd = progress.stage() == Stage.READY ? now >= pausedUntilNanos : isAbo
     }
 
     private void letGo(Move move, long now) {
-isAboutToEnd = false;
+        isAboutToEnd = false;
         state = State.COPYING;
         pausedUntilNanos = now + pauseNanos.current();
         pauseNanos.increase();

@@ -53,13 +53,13 @@ final class Chaos {
             spares = 7;
         }
         world.asksToRelease = seed % 5 == 0;
-if (seed % 3 == 0) {
-world.changeLocalReads(true);
-world.run(2 * SECOND);
-long offNanos = shape.nextLong(30 * SECOND);
-world.events.after(offNanos, () -> world.changeLocalReads(false));
-world.events.after(offNanos + shape.nextLong(4 * SECOND), () -> world.changeLocalReads(true));
-}
+        if (seed % 3 == 0) {
+            world.changeLocalReads(true);
+            world.run(2 * SECOND);
+            long offNanos = shape.nextLong(30 * SECOND);
+            world.events.after(offNanos, () -> world.changeLocalReads(false));
+            world.events.after(offNanos + shape.nextLong(4 * SECOND), () -> world.changeLocalReads(true));
+        }
         for (int i = 1; i <= spares; i++) {
             world.start("s" + i, new Journal());
         }

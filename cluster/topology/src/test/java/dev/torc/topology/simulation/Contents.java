@@ -12,11 +12,11 @@ final class Contents {
         static final Value NONE = new Value(0, new int[0]);
 
         /** Returns the number of the last change. */
-int version() {
-return numbers.length == 0 ? cleared : numbers[numbers.length - 1];
-}
+        int version() {
+            return numbers.length == 0 ? cleared : numbers[numbers.length - 1];
+        }
 
-boolean has(int number) {
+        boolean has(int number) {
             return Arrays.binarySearch(numbers, number) >= 0;
         }
 

@@ -49,10 +49,10 @@ final class Invariants {
     private int promotions;
     private int unansweredWrites;
     private int moves;
-private int leasedReads;
+    private int leasedReads;
 
-/** For each key, the number of the newest change that a linearizable read has shown. */
-private final int[] observed = new int[Entry.KEYS];
+    /** For each key, the number of the newest change that a linearizable read has shown. */
+    private final int[] observed = new int[Entry.KEYS];
 
     /** Whether the managers were restored, so that epochs which no node has used may be issued again. */
     private boolean wasRestored;
@@ -191,22 +191,25 @@ private final int[] observed = new int[Entry.KEYS];
     }
 
     /** Checks that a value lacks no write that was acknowledged, or that any client has read. */
-void readLinearizably(SimulatedNode node, int key) {
-read(node, key, 0);
-int version = node.replication.journal().contents().get(key).version();
-check(version >= observed[key], () -> node + " answers for key " + key + " with " + version + " after a client has read " + observed[key]);
-Shard owner = topology.shard(Entry.slot(key));
-if (node.replication.servedEpoch() >= history(owner.id()).ledEpoch) { // or else a failover may have lost it
-observed[key] = version;
-}
-leasedReads += node.replication.leads() ? 0 : 1;
-}
+    void readLinearizably(SimulatedNode node, int key) {
+        read(node, key, 0);
+        int version = node.replication.journal().contents().get(key).version();
+        check(
+                version >= observed[key],
+                () -> node + " answers for key " + key + " with " + version + " after a client has read "
+                        + observed[key]);
+        Shard owner = topology.shard(Entry.slot(key));
+        if (node.replication.servedEpoch() >= history(owner.id()).ledEpoch) { // or else a failover may have lost it
+            observed[key] = version;
+        }
+        leasedReads += node.replication.leads() ? 0 : 1;
+    }
 
-int leasedReads() {
-return leasedReads;
-}
+    int leasedReads() {
+        return leasedReads;
+    }
 
-/** Returns whether a node's shard owns the slots of all keys that a change touches. */
+    /** Returns whether a node's shard owns the slots of all keys that a change touches. */
     boolean owns(SimulatedNode node, Entry.Change change) {
         Shard shard = topology.shardOf(node.id);
         int keys = change instanceof Entry.Clear clear ? clear.keys() : 1 << ((Entry.Add) change).key();
@@ -275,7 +278,7 @@ return leasedReads;
             if ((keys(shard) >> key & 1) != 0) {
                 List<Write> missing = missing(key, contents);
                 observed[key] = Math.min(observed[key], contents.get(key).version());
-lost.addAll(missing);
+                lost.addAll(missing);
                 acknowledged.get(key).removeAll(missing);
             }
         }
@@ -308,7 +311,7 @@ lost.addAll(missing);
                 if (writes.isEmpty() || !writes.getFirst().clears || writes.getFirst().number < add.number()) {
                     writes.add(new Write(add.number(), false, now));
                 }
-world.readEverywhere(add.key());
+                world.readEverywhere(add.key());
             }
             case Entry.Clear clear -> {
                 for (int key = 0; key < Entry.KEYS; key++) {

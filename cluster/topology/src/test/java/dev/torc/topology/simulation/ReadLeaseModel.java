@@ -1,10 +1,11 @@
 package dev.torc.topology.simulation;
 
-import dev.torc.topology.ShardControl.Watermark;
-import dev.torc.topology.ShardControl.ReplicaProgress;
 import dev.torc.topology.ShardControl.ReadGrants;
+import dev.torc.topology.ShardControl.ReplicaProgress;
+import dev.torc.topology.ShardControl.Watermark;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
 /** A model of how a node's replication obeys the decisions about read leases. */
 final class ReadLeaseModel {
     /** The rules that a test may remove, to show that the checks need them. */
@@ -82,7 +83,8 @@ final class ReadLeaseModel {
     boolean isHeld() {
         return held != null
                 && held.topologyEpoch == node.view().epoch()
-                && (node.nanos() < held.untilNanos && node.wallMillis() < held.untilWallMillis || !obeys(Rule.LEASES_EXPIRE));
+                && (node.nanos() < held.untilNanos && node.wallMillis() < held.untilWallMillis
+                        || !obeys(Rule.LEASES_EXPIRE));
     }
 
     boolean mayRead(int key) {
@@ -91,7 +93,9 @@ final class ReadLeaseModel {
 
     boolean isUnchangedSince(int key, int position) {
         return !obeys(Rule.READS_WAIT)
-                || position >= 0 && journal.from(Math.min(position, journal.length())).stream().noneMatch(entry -> changes(entry, key));
+                || position >= 0
+                        && journal.from(Math.min(position, journal.length())).stream()
+                                .noneMatch(entry -> changes(entry, key));
     }
 
     private static boolean changes(Entry entry, int key) {

@@ -1,14 +1,16 @@
 package dev.torc.topology.simulation;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import dev.torc.topology.simulation.ReadLeaseModel.Rule;
-import dev.torc.topology.Request;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.torc.topology.simulation.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.torc.topology.Request;
+import dev.torc.topology.simulation.ReadLeaseModel.Rule;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** Scenarios with {@code local-reads}. {@link Invariants} checks every read at every node. */
 class ReadLeasesTest {
     private static final String SHARD = "shard-1";
@@ -43,11 +45,12 @@ class ReadLeasesTest {
 
     /** Runs for a time, and returns for how many milliseconds of it the primary owed a reply. */
     private long stalledMillis(long nanos) {
-long[] millis = {0};
-for (long at = 0; at < nanos; at += SECOND / 100) {
-world.events.after(at, () -> millis[0] += world.primary(SHARD).replication.owesReplies() ? 10 : 0);
-}
-world.run(nanos);
+        long[] millis = {0};
+        for (long at = 0; at < nanos; at += SECOND / 100) {
+            world.events.after(
+                    at, () -> millis[0] += world.primary(SHARD).replication.owesReplies() ? 10 : 0);
+        }
+        world.run(nanos);
         return millis[0];
     }
 
@@ -78,7 +81,7 @@ world.run(nanos);
         far.coordination.cut();
         world.request(SHARD, new Request(Request.Kind.FAILOVER, near.id));
         world.await("a successor", 3 * SECOND, near.replication::leads);
-        
+
         world.run(3 * SECOND);
     }
 

@@ -31,12 +31,13 @@ final class Replication implements ShardControl {
     private record Times(long echoNanos, long promisedNanos, long clockNanos) {}
 
     /** What a primary's answer says beside the entries. */
-    private record Beat(long sentNanos, @Nullable Watermark watermark, boolean asksForPromise, boolean hasLeases, int committed) {}
+    private record Beat(
+            long sentNanos, @Nullable Watermark watermark, boolean asksForPromise, boolean hasLeases, int committed) {}
 
     private final SimulatedNode node;
     private final World world;
     private final Journal journal;
-final ReadLeaseModel leases;
+    final ReadLeaseModel leases;
     private final Map<String, ReplicaProgress> connectedReplicas = new TreeMap<>();
     private final Map<String, Long> promises = new TreeMap<>();
     private final Map<String, Runnable> parked = new TreeMap<>();
@@ -84,7 +85,7 @@ final ReadLeaseModel leases;
         this.node = node;
         this.world = node.world;
         this.journal = journal;
-this.leases = new ReadLeaseModel(node, journal);
+        this.leases = new ReadLeaseModel(node, journal);
     }
 
     Journal journal() {
@@ -195,9 +196,9 @@ this.leases = new ReadLeaseModel(node, journal);
     }
 
     private boolean requiredHave(int offset) {
-if (offset > leases.atHolders(connectedReplicas)) {
-return false;
-}
+        if (offset > leases.atHolders(connectedReplicas)) {
+            return false;
+        }
         for (String process : required) {
             ReplicaProgress connected = connectedReplicas.get(process);
             if (connected == null || connected.acknowledgedOffset() < offset) {
@@ -214,8 +215,8 @@ return false;
             journal.truncate(0);
         }
         leads = epoch;
-leases.heard(false, -1);
-world.invariants.leads(node, epoch);
+        leases.heard(false, -1);
+        world.invariants.leads(node, epoch);
         world.reached(CrashPoint.FAILOVER_LED, world.invariants.lastPrimary(node), node.id);
         early.values().forEach(question -> world.events.after(0, () -> node.service.execute(question)));
         early.clear();
@@ -246,7 +247,7 @@ world.invariants.leads(node, epoch);
             throw new AssertionError(node + " gets a role while it loads");
         }
         world.invariants.unanswered(replies.size());
-leases.linkEnds();
+        leases.linkEnds();
         leads = 0;
         follows = 0;
         primary = null;
@@ -332,9 +333,11 @@ leases.linkEnds();
         }
         List<Entry> entries = journal.from(from);
         boolean givesWatermark = servesReads() && !node.transfers.holdsAny();
-        Watermark given =
-                givesWatermark ? new Watermark(times.clockNanos, node.view().epoch(), leases.nanosFor(replica.local.process())) : null;
-        Beat beat = new Beat(node.nanos(), given, asksForPromises, leases.areInUse(), leases.atHolders(connectedReplicas));
+        Watermark given = givesWatermark
+                ? new Watermark(times.clockNanos, node.view().epoch(), leases.nanosFor(replica.local.process()))
+                : null;
+        Beat beat =
+                new Beat(node.nanos(), given, asksForPromises, leases.areInUse(), leases.atHolders(connectedReplicas));
         world.network.send(
                 node.id,
                 replica.id,
@@ -348,7 +351,7 @@ leases.linkEnds();
         heardNanos = node.nanos();
         gone = false;
         echoNanos = beat.sentNanos;
-leases.heard(beat.hasLeases, beat.committed);
+        leases.heard(beat.hasLeases, beat.committed);
         watermark = beat.watermark == null ? watermark : beat.watermark;
         if (beat.asksForPromise && givesPromises) {
             promisedNanos = beat.sentNanos;
@@ -491,32 +494,32 @@ leases.heard(beat.hasLeases, beat.committed);
         return probeNanos == 0 ? 0 : node.nanos() - probeNanos;
     }
 
-/** Returns whether a read of a key is answered now, and claims to be linearizable. */
-boolean showsCommitted(int key) {
-return leads != 0 ? leases.isUnchangedSince(key, leases.atHolders(connectedReplicas)) : leases.mayRead(key);
-}
+    /** Returns whether a read of a key is answered now, and claims to be linearizable. */
+    boolean showsCommitted(int key) {
+        return leads != 0 ? leases.isUnchangedSince(key, leases.atHolders(connectedReplicas)) : leases.mayRead(key);
+    }
 
-long servedEpoch() {
-return Math.max(leads, follows);
-}
+    long servedEpoch() {
+        return Math.max(leads, follows);
+    }
 
-@Override
-public boolean wantsReadLeases() {
-return world.hasLocalReads.test(node.id);
-}
+    @Override
+    public boolean wantsReadLeases() {
+        return world.hasLocalReads.test(node.id);
+    }
 
-@Override
-public boolean expectsReadLeases() {
-return wantsReadLeases() || leases.areAnnounced();
-}
+    @Override
+    public boolean expectsReadLeases() {
+        return wantsReadLeases() || leases.areAnnounced();
+    }
 
-@Override
-public void grantReadLeases(ReadGrants grants) {
-leases.grant(grants);
-}
+    @Override
+    public void grantReadLeases(ReadGrants grants) {
+        leases.grant(grants);
+    }
 
-@Override
-public void holdReadLease(Watermark of, long untilNanos, long wallMillis) {
-leases.hold(of, untilNanos, wallMillis);
-}
+    @Override
+    public void holdReadLease(Watermark of, long untilNanos, long wallMillis) {
+        leases.hold(of, untilNanos, wallMillis);
+    }
 }

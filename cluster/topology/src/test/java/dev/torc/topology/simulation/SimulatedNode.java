@@ -49,13 +49,13 @@ final class SimulatedNode extends SimulatedProcess {
     }
 
     private void tick() {
-if (replication.leads() && replication.leases.areInUse()) {
-replication.askReplicas(); // servers always do, but only read leases need that many heartbeats
-}
-local.tick();
-}
+        if (replication.leads() && replication.leases.areInUse()) {
+            replication.askReplicas(); // servers always do, but only read leases need that many heartbeats
+        }
+        local.tick();
+    }
 
-/** Lets a client read one key after the other, whatever this node's role is and even if it does not decide. */
+    /** Lets a client read one key after the other, whatever this node's role is and even if it does not decide. */
     private void readRegularly(int key) {
         world.events.after(READ_NANOS, () -> {
             if (isRunning()) {
@@ -76,13 +76,13 @@ local.tick();
             return false;
         }
         if (replication.expectsReadLeases()) {
-boolean answers = replication.showsCommitted(key);
-if (answers) {
-world.invariants.readLinearizably(this, key);
-}
-return answers;
-}
-world.invariants.read(this, key, asPrimary ? 0 : world.timing.nodeTimeoutNanos());
+            boolean answers = replication.showsCommitted(key);
+            if (answers) {
+                world.invariants.readLinearizably(this, key);
+            }
+            return answers;
+        }
+        world.invariants.read(this, key, asPrimary ? 0 : world.timing.nodeTimeoutNanos());
         return true;
     }
 

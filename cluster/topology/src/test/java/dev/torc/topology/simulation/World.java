@@ -1,7 +1,5 @@
 package dev.torc.topology.simulation;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Versioned;
@@ -30,10 +28,12 @@ import dev.torc.topology.simulation.Entry.Clear;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -83,10 +83,10 @@ final class World {
     /** Whether managers ask primaries to give their lease back, as older versions do, and never to appoint. */
     boolean asksToRelease;
 
-/** Chooses the nodes whose setting {@code local-reads} is on. */
-Predicate<String> hasLocalReads = id -> false;
+    /** Chooses the nodes whose setting {@code local-reads} is on. */
+    Predicate<String> hasLocalReads = id -> false;
 
-ReadLeaseModel.@Nullable Rule removedRule;
+    ReadLeaseModel.@Nullable Rule removedRule;
 
     /** The places of the nodes that start from now on, by id. */
     final Map<String, Place> places = new HashMap<>();
@@ -171,24 +171,24 @@ ReadLeaseModel.@Nullable Rule removedRule;
     }
 
     /** Turns {@code local-reads} on or off. Each node hears of it at its own time. */
-void changeLocalReads(boolean isOn) {
-trace("world", "local reads: " + isOn);
-Set<String> late = new HashSet<>(nodes.keySet());
-Predicate<String> before = hasLocalReads;
-hasLocalReads = id -> late.contains(id) ? before.test(id) : isOn;
-nodes.keySet().forEach(id -> events.after(random.nextLong(2 * SECOND), () -> late.remove(id)));
-}
+    void changeLocalReads(boolean isOn) {
+        trace("world", "local reads: " + isOn);
+        Set<String> late = new HashSet<>(nodes.keySet());
+        Predicate<String> before = hasLocalReads;
+        hasLocalReads = id -> late.contains(id) ? before.test(id) : isOn;
+        nodes.keySet().forEach(id -> events.after(random.nextLong(2 * SECOND), () -> late.remove(id)));
+    }
 
-/** Reads a key at all nodes that use read leases. */
-void readEverywhere(int key) {
-for (SimulatedNode node : nodes.values()) {
-if (node.replication.expectsReadLeases()) {
-node.read(key);
-}
-}
-}
+    /** Reads a key at all nodes that use read leases. */
+    void readEverywhere(int key) {
+        for (SimulatedNode node : nodes.values()) {
+            if (node.replication.expectsReadLeases()) {
+                node.read(key);
+            }
+        }
+    }
 
-/** Sends writes of clients to every node that accepts them. */
+    /** Sends writes of clients to every node that accepts them. */
     private void write() {
         for (SimulatedNode node : nodes.values()) {
             if (node.replication.leads() && !node.isStopped()) {
@@ -216,7 +216,7 @@ node.read(key);
         writes++;
         node.replication.write(
                 all ? new Clear(keys, writes) : one ? new Clear(1 << key, writes) : new Add(key, writes));
-readEverywhere(key);
+        readEverywhere(key);
     }
 
     @Nullable SimulatedNode node(String id) {

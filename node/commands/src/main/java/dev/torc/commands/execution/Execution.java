@@ -1,7 +1,5 @@
 package dev.torc.commands.execution;
 
-import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.call.AllLocksNeededException;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
@@ -16,11 +14,13 @@ import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.spec.WriteKind;
 import dev.torc.commands.feature.blocking.BlockedCommand;
 import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.blocking.WaitQueue;
 import dev.torc.commands.feature.caching.OutdatedKeys;
+import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
@@ -80,7 +80,7 @@ final class Execution {
     private final LocalRegion regions;
     private final DeclaredChanges declared;
     private final OutdatedKeys outdated;
-private final LeasedReads leased;
+    private final LeasedReads leased;
     private final Shield shield;
     private final DroppedKeys dropped;
     private final OtherWrites otherWrites = new OtherWrites();
@@ -111,7 +111,7 @@ private final LeasedReads leased;
         this.regions = LocalRegion.of(server);
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.outdated = new OutdatedKeys(call);
-this.leased = LeasedReads.of(call);
+        this.leased = LeasedReads.of(call);
         this.shield = Shield.of(server); // puts the rules of the settings in force
         this.dropped = DroppedKeys.of(call);
         this.written = TurnWrites.of(call);
@@ -441,7 +441,9 @@ this.leased = LeasedReads.of(call);
 
     private boolean mayShowAnyKey(CommandSpec spec) {
         return (spec.isReadonly() || spec.isWrite())
-                && (spec.mayTouchUnnamedKeys() || spec.has(Trait.CHECKS_KEYS) || call.keys(spec).count() == 0);
+                && (spec.mayTouchUnnamedKeys()
+                        || spec.has(Trait.CHECKS_KEYS)
+                        || call.keys(spec).count() == 0);
     }
 
     /** Returns the number of error replies so far, without {@link #nestedErrors}. */
@@ -597,9 +599,9 @@ this.leased = LeasedReads.of(call);
     }
 
     private void invokeObserved(CommandHandler plain) {
-if (call.client().readOnly() && !leased.mayRun()) {
-return;
-}
+        if (call.client().readOnly() && !leased.mayRun()) {
+            return;
+        }
         CommandHandler handler =
                 shield.isOn() && call.spec().isWrite() ? otherWrites.around(call.spec(), plain) : plain;
 

@@ -1,6 +1,5 @@
 package dev.torc.commands.execution;
 
-import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
@@ -13,6 +12,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
@@ -258,7 +258,10 @@ final class SlotCheck implements AdmissionCheck {
             }
         }
         boolean readsAtReplica = call.client().readOnly() && !call.spec().isWrite() && view.has(slot);
-        if (view.leads(slot) || readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs()) && LeasedReads.of(call).admits()) {
+        if (view.leads(slot)
+                || readsAtReplica
+                        && !call.server().replication().isTooOldForReads(slot, call.nowMs())
+                        && LeasedReads.of(call).admits()) {
             return Verdict.RUN;
         }
         handOvers.redirected(call.client(), view);

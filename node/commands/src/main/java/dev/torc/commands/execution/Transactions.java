@@ -221,9 +221,9 @@ public final class Transactions {
             }
             if (watched != null) {
                 if (watched.isChanged(nowMs)) {
-if (log.hasReadLeases()) {
-log.sawAll(); // the failure reveals a write
-}
+                    if (log.hasReadLeases()) {
+                        log.sawAll(); // the failure reveals a write
+                    }
                     call.reply().nullArray();
                     return false;
                 }

@@ -1,7 +1,7 @@
 package dev.torc.server.admin;
 
-import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.client.Shortage;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.server.info.InfoText;
 import dev.torc.commands.feature.shield.ActiveRule;
 import java.util.List;
@@ -197,8 +197,8 @@ final class InfoMetrics {
             counter("tag_refused_values", "tag_refused_values_total", "Replicated values dropped for doubtful tags"),
             counter("tag_numbers_replaced", "tag_numbers_replaced_total", "Wrong numbers of invalidations replaced"),
             gauge("read_lease_held", "read_lease_held", "Whether this replica holds a read lease"),
-gauge("read_lease_holders", "read_lease_holders", "Replicas that hold a read lease from this primary"),
-gauge("shield_rules", "shield_rules", "Active shield rules"),
+            gauge("read_lease_holders", "read_lease_holders", "Replicas that hold a read lease from this primary"),
+            gauge("shield_rules", "shield_rules", "Active shield rules"),
             gauge("search_number_of_indexes", "search_indexes", "Search indexes that are defined"),
             gauge("search_indexes_building", "search_indexes_building", "Indexes that lack some of the existing keys"),
             gauge("search_documents", "search_documents", "Entries in all indexes"),
@@ -220,10 +220,10 @@ gauge("shield_rules", "shield_rules", "Active shield rules"),
             .toList();
 
     private static final List<Field> LOCAL_READS = Stream.of(LocalReads.Outcome.values())
-.map(outcome -> counter(outcome.field(), outcome.field() + "_total", outcome.description()))
-.toList();
+            .map(outcome -> counter(outcome.field(), outcome.field() + "_total", outcome.description()))
+            .toList();
 
-private InfoMetrics() {}
+    private InfoMetrics() {}
 
     private static Field gauge(String info, String name, String help) {
         return new Field(info, Exposition.Type.GAUGE, name, help);
@@ -238,7 +238,7 @@ private InfoMetrics() {}
         write("torc_", OWN_FIELDS, info, out);
         write("torc_", SHORTAGES, info, out);
         write("torc_", SHIELD, info, out);
-write("torc_", LOCAL_READS, info, out);
+        write("torc_", LOCAL_READS, info, out);
     }
 
     private static void write(String prefix, List<Field> fields, InfoText info, Exposition out) {

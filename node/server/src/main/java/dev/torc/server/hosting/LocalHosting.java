@@ -1,8 +1,8 @@
 package dev.torc.server.hosting;
 
-import dev.torc.transport.EventLoop;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.transport.Connection;
+import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
 
 /** What a node offers to a proxy that runs on its own event loops. */
@@ -17,9 +17,9 @@ public interface LocalHosting {
     SessionHost open(Connection carrier, Opening opening, SessionPort port);
 
     /** Creates the reader of an event loop, on its thread. */
-LocalReader newReader(EventLoop loop);
+    LocalReader newReader(EventLoop loop);
 
-/** Whether the caller stands in for an event loop that a script holds up, so that no task of that loop runs. */
+    /** Whether the caller stands in for an event loop that a script holds up, so that no task of that loop runs. */
     boolean isStandingIn();
 
     /** Returns the scripts that may hold up the event loops. */

@@ -1,6 +1,7 @@
 package dev.torc.server.hosting;
 
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
+
 /** Answers the reads of a proxy's clients from the replica in the same process. Only for one event loop's thread. */
 public interface LocalReader {
     /** Takes the next bytes of a reply. */

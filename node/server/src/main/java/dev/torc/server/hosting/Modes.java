@@ -25,7 +25,7 @@ public final class Modes {
 
     public static final int ANY = ~0;
 
-private Modes() {}
+    private Modes() {}
 
     public static int of(Client client) {
         return (WatchedKeys.of(client) != null ? WATCHING : 0)

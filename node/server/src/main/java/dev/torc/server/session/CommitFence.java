@@ -1,14 +1,15 @@
 package dev.torc.server.session;
 
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.Objects;
-import java.util.ArrayDeque;
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.feature.cluster.LeasedCopy;
 import dev.torc.commands.feature.cluster.LocalReads;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Tells when the changes that precede a message are committed, so that its receiver finds them at every replica. The
  * messages of one turn share a round. One per event loop.
@@ -46,11 +47,13 @@ final class CommitFence {
     private void begin() {
         CompletableFuture<Boolean> passed = Objects.requireNonNull(next);
         next = null;
-        var _ = context.busyLoops.allHaveTurned().thenRun(() -> onLoop(() -> {
-            rounds.add(new Round(commitOfAll(), context.server.nanoTime(), passed));
-            isWaiting = true;
-            release();
-        }));
+        var _ = context.busyLoops
+                .allHaveTurned()
+                .thenRun(() -> onLoop(() -> {
+                    rounds.add(new Round(commitOfAll(), context.server.nanoTime(), passed));
+                    isWaiting = true;
+                    release();
+                }));
     }
 
     private BooleanSupplier commitOfAll() {
@@ -71,7 +74,8 @@ final class CommitFence {
 
     private void release() {
         while (rounds.peek() instanceof Round first
-                && (first.isCommitted.getAsBoolean() || context.server.nanoTime() - first.startNs > ReplyGate.READ_LEASE_WAIT_NS)) {
+                && (first.isCommitted.getAsBoolean()
+                        || context.server.nanoTime() - first.startNs > ReplyGate.READ_LEASE_WAIT_NS)) {
             rounds.remove().passed.complete(true);
         }
         isWaiting = !rounds.isEmpty();

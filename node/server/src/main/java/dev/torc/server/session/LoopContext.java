@@ -1,11 +1,11 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.execution.Dispatcher;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.shield.ReplicaMisses;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LoopStats;
@@ -67,7 +67,7 @@ final class LoopContext {
     private final @Nullable LoopClock clock;
     final LoopLog log;
     final HeldReplies held;
-final CommitFence fence;
+    final CommitFence fence;
     final TurnWrites writes;
     final ReplicaMisses misses;
     private RequestLimits limits = RequestLimits.DEFAULT;
@@ -104,9 +104,9 @@ final CommitFence fence;
         this.writes = TurnWrites.of(call);
         this.misses = ReplicaMisses.of(call);
         persistence.onSynced(held::moved);
-this.fence = new CommitFence(this);
-persistence.onSynced(fence::moved);
-LocalReads.of(server).onCommit(fence::moved);
+        this.fence = new CommitFence(this);
+        persistence.onSynced(fence::moved);
+        LocalReads.of(server).onCommit(fence::moved);
         this.dispatcher = new Dispatcher(server, call, stats, log);
         this.batch = new Batch(server, call, dispatcher, stats);
     }

@@ -1,25 +1,27 @@
 package dev.torc.server.session;
 
-import dev.torc.protocol.reply.Output;
-import dev.torc.transport.SocketInfo;
-import dev.torc.transport.EventLoop;
-import dev.torc.transport.Connection;
-import dev.torc.memory.Memory;
-import dev.torc.store.Keyspace;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.feature.users.Users;
-import dev.torc.server.hosting.SessionPort;
-import dev.torc.server.hosting.LocalReader;
-import dev.torc.commands.feature.shield.PrimaryOnlyKeys;
 import dev.torc.commands.feature.cluster.LeasedReads;
-import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.commands.feature.cluster.LocalReads;
+import dev.torc.commands.feature.cluster.LocalReads.Outcome;
+import dev.torc.commands.feature.shield.PrimaryOnlyKeys;
+import dev.torc.commands.feature.users.Users;
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Output;
+import dev.torc.server.hosting.LocalReader;
+import dev.torc.server.hosting.SessionPort;
+import dev.torc.store.Keyspace;
+import dev.torc.transport.Connection;
+import dev.torc.transport.EventLoop;
+import dev.torc.transport.SocketInfo;
+
 /**
  * Tries reads as one unlisted READONLY client. It never waits and reports no error, because the client's own session at
  * the primary can do both.
  */
 final class PortReader implements LocalReader, Connection {
-    private static final SocketInfo SOCKET = new SocketInfo(-1, "local-reads:0", "local-reads:0", false, false, false, false);
+    private static final SocketInfo SOCKET =
+            new SocketInfo(-1, "local-reads:0", "local-reads:0", false, false, false, false);
 
     private final LoopContext context;
     private final LocalReads reads;

@@ -1,15 +1,15 @@
 package dev.torc.server.session;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.ArrayDeque;
-import org.jspecify.annotations.Nullable;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Push;
 import dev.torc.transport.Connection;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes what others send to a session's client: messages, invalidations and lines of MONITOR. Any thread may post; the
@@ -19,10 +19,10 @@ import java.util.List;
  * while such a reply is due.
  */
 final class PushWriter {
-/** Beyond this, uncommitted messages wait in the output, where its limits apply. */
-private static final long FENCED_BYTES_MAX = 256 << 10;
+    /** Beyond this, uncommitted messages wait in the output, where its limits apply. */
+    private static final long FENCED_BYTES_MAX = 256 << 10;
 
-private record Fenced(List<Push> messages, CompletableFuture<?> passed) {}
+    private record Fenced(List<Push> messages, CompletableFuture<?> passed) {}
 
     private final Session session;
     private final Connection connection;
@@ -33,11 +33,11 @@ private record Fenced(List<Push> messages, CompletableFuture<?> passed) {}
     private List<Push> behindReply = List.of();
 
     /** The messages that wait for a {@link CommitFence}, oldest first; null if there are none. */
-private @Nullable ArrayDeque<Fenced> fenced;
+    private @Nullable ArrayDeque<Fenced> fenced;
 
-private long fencedBytes;
+    private long fencedBytes;
 
-PushWriter(Session session, Connection connection) {
+    PushWriter(Session session, Connection connection) {
         this.session = session;
         this.connection = connection;
         this.client = session.client;
@@ -50,56 +50,57 @@ PushWriter(Session session, Connection connection) {
 
     void post(Push message) {
         post(() -> writeWhenCommitted(message), message.length());
-}
+    }
 
-private void writeWhenCommitted(Push message) {
-if (fenced == null && !session.context.fence.isNeeded()) {
-write(message);
-return;
-}
-ArrayDeque<Fenced> queue = fenced == null ? new ArrayDeque<>() : fenced;
-fenced = queue;
-CompletableFuture<?> passed = session.context.fence.pass();
-if (queue.isEmpty() || !queue.getLast().passed.equals(passed)) {
-queue.add(new Fenced(new ArrayList<>(), passed));
-var _ = passed.thenRun(this::writeCommitted);
-}
-queue.getLast().messages.add(message);
-fencedBytes += message.length();
-if (fencedBytes > FENCED_BYTES_MAX) {
-holdInOutput();
-}
-}
+    private void writeWhenCommitted(Push message) {
+        if (fenced == null && !session.context.fence.isNeeded()) {
+            write(message);
+            return;
+        }
+        ArrayDeque<Fenced> queue = fenced == null ? new ArrayDeque<>() : fenced;
+        fenced = queue;
+        CompletableFuture<?> passed = session.context.fence.pass();
+        if (queue.isEmpty() || !queue.getLast().passed.equals(passed)) {
+            queue.add(new Fenced(new ArrayList<>(), passed));
+            var _ = passed.thenRun(this::writeCommitted);
+        }
+        queue.getLast().messages.add(message);
+        fencedBytes += message.length();
+        if (fencedBytes > FENCED_BYTES_MAX) {
+            holdInOutput();
+        }
+    }
 
-private void writeCommitted() {
-if (!session.broken) {
-unfence(false);
-session.checkOutputLimit();
-connection.wake();
-}
-}
+    private void writeCommitted() {
+        if (!session.broken) {
+            unfence(false);
+            session.checkOutputLimit();
+            connection.wake();
+        }
+    }
 
-/** Writes the uncommitted messages and holds the whole output instead, so that no reply overtakes them. */
-void holdInOutput() {
-if (fenced != null) {
-session.holdOutputUntil(fenced.getLast().passed);
-unfence(true);
-}
-}
+    /** Writes the uncommitted messages and holds the whole output instead, so that no reply overtakes them. */
+    void holdInOutput() {
+        if (fenced != null) {
+            session.holdOutputUntil(fenced.getLast().passed);
+            unfence(true);
+        }
+    }
 
-private void unfence(boolean all) {
-while (fenced instanceof ArrayDeque<Fenced> queue && (all || queue.getFirst().passed.isDone())) {
-for (Push message : queue.remove().messages) {
-fencedBytes -= message.length();
-write(message);
-}
-fenced = queue.isEmpty() ? null : queue;
-}
-}
+    private void unfence(boolean all) {
+        while (fenced instanceof ArrayDeque<Fenced> queue
+                && (all || queue.getFirst().passed.isDone())) {
+            for (Push message : queue.remove().messages) {
+                fencedBytes -= message.length();
+                write(message);
+            }
+            fenced = queue.isEmpty() ? null : queue;
+        }
+    }
 
-boolean hasUncommitted() {
-return fenced != null;
-}
+    boolean hasUncommitted() {
+        return fenced != null;
+    }
 
     /** Writes to the output outside of a command, on the loop. */
     private void post(Runnable writing, long bytes) {

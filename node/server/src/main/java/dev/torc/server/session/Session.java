@@ -257,7 +257,8 @@ class Session implements ConnectionHandler, ClientConnection {
         moreToRun |= client.isStopped();
         long seen = context.log.takeUnsafeSeen();
         // A blocked command may have been served in an earlier turn of this same loop.
-boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE && context.log.hasReadLeases()) && !context.log.mayTellOf(after);
+        boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE && context.log.hasReadLeases())
+                && !context.log.mayTellOf(after);
         long copied = context.writes.end(client) ? context.held.askSuccessors() : Long.MIN_VALUE;
         long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
         if (until > Long.MIN_VALUE && !broken) {
@@ -338,7 +339,7 @@ boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE && context.l
         heldFrom = output.mark();
         long seen = client.isUnblocked() ? context.dispatcher.goOn(client, context.nowMs()) : Long.MIN_VALUE;
         pushes.writeBehindReply();
-pushes.holdInOutput();
+        pushes.holdInOutput();
         return seen;
     }
 

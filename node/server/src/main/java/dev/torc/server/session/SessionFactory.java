@@ -1,6 +1,5 @@
 package dev.torc.server.session;
 
-import dev.torc.server.hosting.LocalReader;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
@@ -11,6 +10,7 @@ import dev.torc.persistence.DiskPersistence;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.server.hosting.LocalHosting;
+import dev.torc.server.hosting.LocalReader;
 import dev.torc.server.hosting.Opening;
 import dev.torc.server.hosting.SessionHost;
 import dev.torc.server.hosting.SessionPort;
@@ -94,11 +94,11 @@ public final class SessionFactory implements HandlerFactory, LocalHosting {
 
     @Override
     public LocalReader newReader(EventLoop loop) {
-return new PortReader(context(loop));
-}
+        return new PortReader(context(loop));
+    }
 
-@Override
-public void divert(int port, HandlerFactory handlers) {
+    @Override
+    public void divert(int port, HandlerFactory handlers) {
         diverted.put(port, handlers);
     }
 

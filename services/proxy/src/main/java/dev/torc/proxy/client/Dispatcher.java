@@ -90,11 +90,14 @@ final class Dispatcher {
         }
         words.turnTo(command, input);
         CommandSpec spec = commands.resolve(words);
-        if (client.queue().hasReadsAtReplicas() && spec != null && !spec.isReadonly() && (spec.concernsKeys() || spec.name().equals("exec"))) {
-client.waitForAll();
-return false;
-}
-client.activity().lastCommand = spec;
+        if (client.queue().hasReadsAtReplicas()
+                && spec != null
+                && !spec.isReadonly()
+                && (spec.concernsKeys() || spec.name().equals("exec"))) {
+            client.waitForAll();
+            return false;
+        }
+        client.activity().lastCommand = spec;
         if (spec == null && (words.is(0, "post") || words.is(0, "host:"))) {
             // guards against cross-protocol scripting, as Redis does
             client.breakOff("a web page made a browser talk to this port");
@@ -498,9 +501,9 @@ client.activity().lastCommand = spec;
             }
         }
         request.replica = fromReplica ? node : null;
-if (fromReplica) {
-client.queue().sentToReplica(request);
-}
+        if (fromReplica) {
+            client.queue().sentToReplica(request);
+        }
         int kind = request.isControl ? LinkKind.of(false, false, 0) : client.linkKind(fromReplica);
         if (request.reads != null) {
             kind = LinkKind.reading(kind, request.reads);

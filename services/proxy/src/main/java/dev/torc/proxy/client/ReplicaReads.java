@@ -50,10 +50,11 @@ final class ReplicaReads {
                 || client.tracking().isOn()) {
             return false;
         }
-        if (!request.demandsFreshness && (client.queue().hasWritesAhead() || client.transaction().isWatching())) {
-return false;
-}
-Long trialNs = avoided.get(replica);
+        if (!request.demandsFreshness
+                && (client.queue().hasWritesAhead() || client.transaction().isWatching())) {
+            return false;
+        }
+        Long trialNs = avoided.get(replica);
         // Reads may return to the replica at any time, and the primary cannot vouch for the replica's freshness.
         if (trialNs == null || request.demandsFreshness) {
             return true;

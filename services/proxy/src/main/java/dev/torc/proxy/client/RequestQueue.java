@@ -89,10 +89,10 @@ final class RequestQueue {
     private @Nullable ClientRequest lastMessage;
 
     /** Numbers of unanswered requests that {@link ClientRequest#leadsReads}, and that have tried a replica. */
-private int leadingReads;
+    private int leadingReads;
 
-private int atReplicas;
-private int toRepeat;
+    private int atReplicas;
+    private int toRepeat;
     private boolean pausing;
     private boolean muted;
     private boolean gone;
@@ -122,21 +122,21 @@ private int toRepeat;
     }
 
     /** Whether a read at a replica could overtake one of the client's writes. */
-boolean hasWritesAhead() {
-return leadingReads > 0;
-}
+    boolean hasWritesAhead() {
+        return leadingReads > 0;
+    }
 
-/** Whether a write could overtake one of the client's reads. */
-boolean hasReadsAtReplicas() {
-return atReplicas > 0;
-}
+    /** Whether a write could overtake one of the client's reads. */
+    boolean hasReadsAtReplicas() {
+        return atReplicas > 0;
+    }
 
-void sentToReplica(ClientRequest request) {
-atReplicas += request.hasTriedReplica ? 0 : 1;
-request.hasTriedReplica = true;
-}
+    void sentToReplica(ClientRequest request) {
+        atReplicas += request.hasTriedReplica ? 0 : 1;
+        request.hasTriedReplica = true;
+    }
 
-Freshness freshness() {
+    Freshness freshness() {
         return freshness;
     }
 
@@ -207,8 +207,8 @@ Freshness freshness() {
         writes += mayWrite(request) ? 1 : 0;
         if (!request.readOnly && request.group != ClientRequest.ANY_GROUP) {
             loadWait.writes();
-request.leadsReads = true;
-leadingReads++;
+            request.leadsReads = true;
+            leadingReads++;
         }
         if (request.demandsFreshness) {
             freshness.asked();
@@ -323,13 +323,13 @@ leadingReads++;
             }
         }
         if (request.replica != null && error != null && error.asking() && wantsRepeat(request)) {
-// With local-reads, a healthy replica leaves single reads to its primary.
-request.needsPrimary = true;
-request.redirect = error.elsewhere();
-repeat(request, error.forClient());
-return;
-}
-if (isError) {
+            // With local-reads, a healthy replica leaves single reads to its primary.
+            request.needsPrimary = true;
+            request.redirect = error.elsewhere();
+            repeat(request, error.forClient());
+            return;
+        }
+        if (isError) {
             if (error != null || request.sawPassingError) {
                 loop.replicaReads().failed(request, Memory.toLatin1(address + 1, length - 3), loop.nowNs());
             }
@@ -524,8 +524,8 @@ if (isError) {
             underWay--;
         }
         request.state = State.DONE;
-leadingReads -= request.leadsReads ? 1 : 0;
-atReplicas -= request.hasTriedReplica ? 1 : 0;
+        leadingReads -= request.leadsReads ? 1 : 0;
+        atReplicas -= request.hasTriedReplica ? 1 : 0;
         loadWait.answered(request, address, length);
         request.release();
         if (request.written != null && mayWrite(request)) {

@@ -1,14 +1,14 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.feature.cluster.LocalReads.Outcome;
-import dev.torc.commands.feature.cluster.LocalReads;
-import dev.torc.server.hosting.LocalReader;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.cluster.LocalReads;
+import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.proxy.link.SessionReplay;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.resp.ReplyMode;
+import dev.torc.server.hosting.LocalReader;
 import dev.torc.server.hosting.Modes;
 import dev.torc.server.hosting.Opening;
 import dev.torc.server.hosting.SessionCarrier;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class SessionClient extends Client implements SessionCarrier {
     private static final long KEEP_ALIVE_NS = 250_000_000;
 
-private final SessionRoutes routes;
-private final LocalReader.Sink sink = this::relay;
-private long keptAliveNs;
+    private final SessionRoutes routes;
+    private final LocalReader.Sink sink = this::relay;
+    private long keptAliveNs;
     private @Nullable MovingSession session;
     private boolean waitsForSession;
 
@@ -40,7 +40,7 @@ private long keptAliveNs;
     SessionClient(ClientLoop loop, Connection connection, long id) {
         super(loop, connection, id);
         routes = loop.sessions();
-keptAliveNs = loop.nowNs();
+        keptAliveNs = loop.nowNs();
     }
 
     Opening opening(long id) {
@@ -89,36 +89,42 @@ keptAliveNs = loop.nowNs();
             waitForPause();
             return false;
         }
-        if (spec != null && spec.isReadonly() && routes.reader() instanceof LocalReader reader && readsLocally(reader, spec, words)) {
-return true;
-}
-return name.equals("reset") ? !mustWaitForSession() && reset(words) : forward(words);
+        if (spec != null
+                && spec.isReadonly()
+                && routes.reader() instanceof LocalReader reader
+                && readsLocally(reader, spec, words)) {
+            return true;
+        }
+        return name.equals("reset") ? !mustWaitForSession() && reset(words) : forward(words);
     }
 
-/** Only a client without unanswered requests and without state at the primary can be answered elsewhere. */
-private boolean readsLocally(LocalReader reader, CommandSpec spec, CommandWords words) {
-MovingSession own = session();
-if (!own.isIdle() || !own.wantsOutput()) {
-if (!own.pending().isFull()) { // or else the request comes again
-reader.skip(Outcome.ORDERED);
-}
-return false;
-}
-if (own.is(Modes.ANY) || state().noTouch || !words.isEncoded() || !LocalReads.supports(spec)
-|| !reader.actAs(state().login().user(), state().database, state().resp3)) {
-reader.skip(Outcome.UNSUPPORTED);
-return false;
-}
-if (!reader.read(words.start(), words.encodedLength(), sink)) {
-return false;
-}
-countAnswer(System.nanoTime() - loop().nowNs());
-if (reader.closesIdleClients() && loop().nowNs() - keptAliveNs > KEEP_ALIVE_NS) {
-keptAliveNs = loop().nowNs();
-own.loginChanged(); // counts as activity at the primary, and has no reply
-}
-return true;
-}
+    /** Only a client without unanswered requests and without state at the primary can be answered elsewhere. */
+    private boolean readsLocally(LocalReader reader, CommandSpec spec, CommandWords words) {
+        MovingSession own = session();
+        if (!own.isIdle() || !own.wantsOutput()) {
+            if (!own.pending().isFull()) { // or else the request comes again
+                reader.skip(Outcome.ORDERED);
+            }
+            return false;
+        }
+        if (own.is(Modes.ANY)
+                || state().noTouch
+                || !words.isEncoded()
+                || !LocalReads.supports(spec)
+                || !reader.actAs(state().login().user(), state().database, state().resp3)) {
+            reader.skip(Outcome.UNSUPPORTED);
+            return false;
+        }
+        if (!reader.read(words.start(), words.encodedLength(), sink)) {
+            return false;
+        }
+        countAnswer(System.nanoTime() - loop().nowNs());
+        if (reader.closesIdleClients() && loop().nowNs() - keptAliveNs > KEEP_ALIVE_NS) {
+            keptAliveNs = loop().nowNs();
+            own.loginChanged(); // counts as activity at the primary, and has no reply
+        }
+        return true;
+    }
 
     @Override
     boolean isMuted() {

@@ -1,6 +1,5 @@
 package dev.torc.proxy.client;
 
-import dev.torc.server.hosting.LocalReader;
 import dev.torc.proxy.link.SessionLinks;
 import dev.torc.proxy.link.SessionUser;
 import dev.torc.proxy.resp.CommandWords;
@@ -8,6 +7,7 @@ import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.hosting.LocalHosting;
+import dev.torc.server.hosting.LocalReader;
 import dev.torc.server.hosting.Opening;
 import dev.torc.server.hosting.SessionHost;
 import dev.torc.transport.Connection;
@@ -30,7 +30,7 @@ final class SessionRoutes {
     private @Nullable NodeAddress primary;
     private @Nullable NodeAddress former;
     private long movedNs;
-private @Nullable LocalReader reader;
+    private @Nullable LocalReader reader;
 
     /** The next check for clients without a login covers the IDs after the first, up to the second. */
     private long checkedId;
@@ -92,17 +92,17 @@ private @Nullable LocalReader reader;
     }
 
     /** Returns the replica in this process if it may answer reads, or else null. */
-@Nullable LocalReader reader() {
-if (!(loop.proxy().localNode() instanceof LocalHosting local) || local.isStandingIn()) {
-return null;
-}
-if (reader == null) {
-reader = local.newReader(loop.eventLoop());
-}
-return reader.isOn() ? reader : null;
-}
+    @Nullable LocalReader reader() {
+        if (!(loop.proxy().localNode() instanceof LocalHosting local) || local.isStandingIn()) {
+            return null;
+        }
+        if (reader == null) {
+            reader = local.newReader(loop.eventLoop());
+        }
+        return reader.isOn() ? reader : null;
+    }
 
-boolean isHomeLocal() {
+    boolean isHomeLocal() {
         return primary != null
                 && loop.proxy().localNode() instanceof LocalHosting local
                 && local.isAt(primary.host(), primary.port());

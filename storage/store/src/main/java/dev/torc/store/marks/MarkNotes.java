@@ -1,9 +1,9 @@
 package dev.torc.store.marks;
 
-import dev.torc.store.notes.PassingNotes;
 import dev.torc.store.Change;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.PassingNotes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +57,8 @@ public record MarkNotes(List<Own> own, List<Arrival> arrivals) {
 
     /** Whether a change is a mark or a passing note. Both are frequent, and change no key's value. */
     public static boolean isBookkeeping(Change change) {
-        return isOne(change) || change.effect() == Change.Effect.NOTE && text(change).startsWith(PassingNotes.WORD);
+        return isOne(change)
+                || change.effect() == Change.Effect.NOTE && text(change).startsWith(PassingNotes.WORD);
     }
 
     /** Returns the text of a change of a note. */

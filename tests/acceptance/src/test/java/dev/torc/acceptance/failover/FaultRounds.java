@@ -46,9 +46,9 @@ final class FaultRounds implements AutoCloseable {
             settings.addAll(List.of("--min-replicas-to-ack", "1", "--appendfsync", "always"));
         }
         if (hasLocalReads) {
-settings.addAll(List.of("--local-reads", "yes"));
-}
-cluster = new TestCluster(home, SHAPE, settings.toArray(String[]::new));
+            settings.addAll(List.of("--local-reads", "yes"));
+        }
+        cluster = new TestCluster(home, SHAPE, settings.toArray(String[]::new));
     }
 
     /** Each fault alone, in a random order. */

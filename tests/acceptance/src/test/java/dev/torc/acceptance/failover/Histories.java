@@ -63,7 +63,7 @@ final class Histories implements AutoCloseable {
 
     private void run(Random random, int timeoutMs) {
         try (RedirectedConnections connections = new RedirectedConnections(cluster.clientPorts(), timeoutMs, random)) {
-connections.readAnywhere(cluster.hasLocalReads());
+            connections.readAnywhere(cluster.hasLocalReads());
             while (!stopped) {
                 TimeUnit.MICROSECONDS.sleep(random.nextLong(2 * PAUSE_US));
                 String key = key(random.nextInt(KEYS));

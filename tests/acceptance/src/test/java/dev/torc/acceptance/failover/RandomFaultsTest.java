@@ -1,9 +1,9 @@
 package dev.torc.acceptance.failover;
 
-import dev.torc.peers.Nightly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -75,19 +75,19 @@ class RandomFaultsTest {
         assertThat(wrong).isEmpty();
     }
 
-@Nightly
-@Test
-void readsAtAllNodesAreLinearizableWithLocalReads(@TempDir Path home) throws Exception {
-long seed = Long.getLong("torc.seed", PAIRS == 0 ? SHORT_SEED : System.nanoTime());
-try (FaultRounds faults = new FaultRounds(home, true, true, seed)) {
-if (PAIRS > 0) {
-faults.playEach();
-}
-for (int i = 0; i < Math.max(PAIRS, 2); i++) {
-faults.playPair();
-}
-System.out.println(faults.row());
-assertThat(faults.wrong()).isEmpty();
-}
-}
+    @Nightly
+    @Test
+    void readsAtAllNodesAreLinearizableWithLocalReads(@TempDir Path home) throws Exception {
+        long seed = Long.getLong("torc.seed", PAIRS == 0 ? SHORT_SEED : System.nanoTime());
+        try (FaultRounds faults = new FaultRounds(home, true, true, seed)) {
+            if (PAIRS > 0) {
+                faults.playEach();
+            }
+            for (int i = 0; i < Math.max(PAIRS, 2); i++) {
+                faults.playPair();
+            }
+            System.out.println(faults.row());
+            assertThat(faults.wrong()).isEmpty();
+        }
+    }
 }

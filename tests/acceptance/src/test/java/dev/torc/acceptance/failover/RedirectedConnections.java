@@ -25,7 +25,7 @@ final class RedirectedConnections implements AutoCloseable {
     private final Map<Integer, Open> open = new HashMap<>();
     private final Map<String, Integer> owners = new HashMap<>();
     private String server = "";
-private boolean readsAnywhere;
+    private boolean readsAnywhere;
 
     RedirectedConnections(List<Integer> ports, int timeoutMs, Random random) {
         this.ports = ports;
@@ -33,18 +33,21 @@ private boolean readsAnywhere;
         this.random = random;
     }
 
-/** Sends READONLY on new connections, and each GET to a random node first. */
-void readAnywhere(boolean isOn) {
-readsAnywhere = isOn;
-}
+    /** Sends READONLY on new connections, and each GET to a random node first. */
+    void readAnywhere(boolean isOn) {
+        readsAnywhere = isOn;
+    }
 
     /** Returns null if the node that was asked does not run, or too many redirects came; nothing was executed then. */
     @Nullable RespReply call(String key, String... command) {
         int any = ports.get(random.nextInt(ports.size()));
-int port = readsAnywhere && command[0].equals("GET") ? any : owners.getOrDefault(key, any);
+        int port = readsAnywhere && command[0].equals("GET") ? any : owners.getOrDefault(key, any);
         for (int i = 0; i < REDIRECTS; i++) {
             RespReply reply = callAt(port, command);
-            if (reply == null || !reply.isError() || !reply.text().startsWith("MOVED ") && !(readsAnywhere && reply.text().startsWith("ASK "))) {
+            if (reply == null
+                    || !reply.isError()
+                    || !reply.text().startsWith("MOVED ")
+                            && !(readsAnywhere && reply.text().startsWith("ASK "))) {
                 boolean isOwner = reply != null && !reply.isError() && reply.kind() != RespReply.BROKEN;
                 if (isOwner && reply.kind() != RespReply.CLOSED) {
                     owners.put(key, port);

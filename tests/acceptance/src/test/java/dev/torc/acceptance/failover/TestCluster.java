@@ -266,10 +266,10 @@ public class TestCluster implements AutoCloseable {
     // ---- faults
 
     boolean hasLocalReads() {
-return settings.contains("--local-reads");
-}
+        return settings.contains("--local-reads");
+    }
 
-Shape shape() {
+    Shape shape() {
         return shape;
     }
 

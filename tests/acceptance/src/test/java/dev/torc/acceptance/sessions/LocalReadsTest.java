@@ -1,24 +1,26 @@
 package dev.torc.acceptance.sessions;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
-import java.io.IOException;
+import static dev.torc.acceptance.sessions.SessionCluster.await;
+import static dev.torc.acceptance.sessions.SessionsTest.post;
+import static dev.torc.acceptance.sessions.SessionsTest.read;
+import static dev.torc.acceptance.sessions.SessionsTest.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
-import static org.assertj.core.api.Assertions.assertThat;
-import static dev.torc.acceptance.sessions.SessionsTest.read;
-import static dev.torc.acceptance.sessions.SessionsTest.post;
-import static dev.torc.acceptance.sessions.SessionsTest.say;
-import static dev.torc.acceptance.sessions.SessionCluster.await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Reads at a replica with {@code local-reads}, by READONLY clients and by plain clients of its machine's port. */
 @Large
 class LocalReadsTest {

@@ -185,8 +185,8 @@ public interface Replication {
     /** REPLCONF ACK: notes what a replica has applied and synced. */
     void acknowledged(Client client, Acknowledgement positions);
 
-/** REPLCONF USED: counts the keys that a replica has read for eviction. Locks as it goes. */
-default void used(Client client, long address, int length) {}
+    /** REPLCONF USED: counts the keys that a replica has read for eviction. Locks as it goes. */
+    default void used(Client client, long address, int length) {}
 
     /** Returns the copies of all writes so far, for a client's WAIT or WAITAOF. */
     WriteCopies copies(Client client);

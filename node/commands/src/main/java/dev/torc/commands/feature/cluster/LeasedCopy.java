@@ -2,6 +2,7 @@ package dev.torc.commands.feature.cluster;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What a replica knows from one connection to its primary: its read lease, the commit position, and which keys have
  * changes beyond that. The link's thread marks each change before it applies it, and any thread may read.

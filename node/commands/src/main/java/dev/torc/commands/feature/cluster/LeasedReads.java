@@ -1,23 +1,24 @@
 package dev.torc.commands.feature.cluster;
 
-import java.util.function.BiPredicate;
-import java.util.Objects;
-import dev.torc.store.hashing.Key;
-import dev.torc.store.Partition;
-import dev.torc.store.Keyspace;
-import dev.torc.protocol.reply.Errors;
-import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.call.client.Wait;
-import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Call;
-import dev.torc.commands.feature.cluster.LocalReads.Outcome;
-import dev.torc.commands.call.environment.ClusterView;
-import dev.torc.commands.call.environment.ClusterEndpoints;
-import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterEndpoints;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.cluster.LocalReads.Outcome;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.hashing.Key;
+import java.util.Objects;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Decides whether a replica may answer a read under {@link LocalReads}. It decides with the keys locked, so the values
  * are those of a moment at which the lease was valid, however long the process pauses afterwards. One per event loop.
@@ -99,15 +100,20 @@ public final class LeasedReads {
             }
             return portOutcome == Outcome.SERVED;
         }
-        if (!server.keyspace().isHeld(Keyspace.Hold.REPLICA) || client.inExec() || !isSupported() || call.keys().count() == 0) {
+        if (!server.keyspace().isHeld(Keyspace.Hold.REPLICA)
+                || client.inExec()
+                || !isSupported()
+                || call.keys().count() == 0) {
             return true;
         }
         Outcome outcome = decide(view, copy, false);
         Wait<Integer> last = Wait.find(client, this);
-        if (outcome == Outcome.UNCOMMITTED && (last == null || last.state() < WAITS_MAX && last.interruption() == null)) {
+        if (outcome == Outcome.UNCOMMITTED
+                && (last == null || last.state() < WAITS_MAX && last.interruption() == null)) {
             return awaitCommit(Objects.requireNonNull(copy), last == null ? 1 : last.state() + 1) && mayRun();
         }
-        reads.counter(outcome == Outcome.SERVED && last != null ? Outcome.WAITED : outcome).increment();
+        reads.counter(outcome == Outcome.SERVED && last != null ? Outcome.WAITED : outcome)
+                .increment();
         if (outcome != Outcome.SERVED) {
             redirect(view);
         }

@@ -1,22 +1,23 @@
 package dev.torc.commands.feature.cluster;
 
-import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.Objects;
-import java.util.Locale;
-import java.util.List;
-import java.util.EnumMap;
-import java.util.Map;
-import dev.torc.commands.call.environment.Cluster;
-import dev.torc.store.FormatLevel;
-import dev.torc.commands.feature.formats.OlderServers;
-import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.call.client.WaitList;
-import dev.torc.settings.BooleanSetting;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.WaitList;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.settings.BooleanSetting;
+import dev.torc.store.FormatLevel;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A node's state and counters for {@code local-reads}. A replica's reads are linearizable by three rules:
  *

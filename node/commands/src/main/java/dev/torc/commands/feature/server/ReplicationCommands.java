@@ -228,10 +228,13 @@ public final class ReplicationCommands {
             acknowledge(call);
             return; // without a reply, as in Redis
         }
-if (call.count() == 3 && call.is(1, "used") && call.client().replica() && !call.client().inExec()) {
-call.server().replication().used(call.client(), call.address(2), call.length(2));
-return;
-}
+        if (call.count() == 3
+                && call.is(1, "used")
+                && call.client().replica()
+                && !call.client().inExec()) {
+            call.server().replication().used(call.client(), call.address(2), call.length(2));
+            return;
+        }
         for (int i = 1; i < call.count(); i += 2) {
             String option = call.text(i);
             if (option.equalsIgnoreCase("rdb-only")) {

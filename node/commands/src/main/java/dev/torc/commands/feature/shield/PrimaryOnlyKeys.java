@@ -1,7 +1,8 @@
 package dev.torc.commands.feature.shield;
 
-import dev.torc.store.hashing.Key;
 import dev.torc.commands.call.Call;
+import dev.torc.store.hashing.Key;
+
 /** Finds the reads that need the primary's shield, because only a primary sees loads end and lets readers wait. */
 public final class PrimaryOnlyKeys {
     private PrimaryOnlyKeys() {}

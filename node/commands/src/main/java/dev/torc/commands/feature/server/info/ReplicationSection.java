@@ -1,12 +1,12 @@
 package dev.torc.commands.feature.server.info;
 
-import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.Replication.Copy;
 import dev.torc.commands.call.environment.Replication.History;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.call.environment.Replication.Primary;
 import dev.torc.commands.call.environment.Replication.Replica;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.settings.ReplicationSettings;
 
 /** INFO's section about role, replicas and positions: Redis's fields, then Torc's own. */
@@ -51,25 +51,25 @@ final class ReplicationSection {
                     .field("master_lag_ms", primary.lagMs())
                     .field("master_sync_keys_copied", primary.copy().keys())
                     .field("master_link_problem", primary.problem());
-}
-LocalReads reads = LocalReads.of(now.server());
-if (now.server().cluster() != null && reads.isOn()) {
-localReads(reads, replication, out);
-}
-}
+        }
+        LocalReads reads = LocalReads.of(now.server());
+        if (now.server().cluster() != null && reads.isOn()) {
+            localReads(reads, replication, out);
+        }
+    }
 
-private static void localReads(LocalReads reads, Replication replication, InfoText out) {
-out.field("read_lease_held", reads.holdsLease() ? 1 : 0)
-.field("read_lease_holders", replication.gate().readLeaseHolders());
-long served = reads.counter(LocalReads.Outcome.SERVED).sum();
-long all = 0;
-for (LocalReads.Outcome outcome : LocalReads.Outcome.values()) {
-long count = reads.counter(outcome).sum();
-out.field(outcome.field(), count);
-all += count;
-}
-out.decimal("local_reads_perc", 100.0 * served / Math.max(1, all));
-}
+    private static void localReads(LocalReads reads, Replication replication, InfoText out) {
+        out.field("read_lease_held", reads.holdsLease() ? 1 : 0)
+                .field("read_lease_holders", replication.gate().readLeaseHolders());
+        long served = reads.counter(LocalReads.Outcome.SERVED).sum();
+        long all = 0;
+        for (LocalReads.Outcome outcome : LocalReads.Outcome.values()) {
+            long count = reads.counter(outcome).sum();
+            out.field(outcome.field(), count);
+            all += count;
+        }
+        out.decimal("local_reads_perc", 100.0 * served / Math.max(1, all));
+    }
 
     private static void primary(Primary primary, History history, ReplicationSettings settings, InfoText out) {
         boolean up = primary.link() == Link.CONNECTED;
