@@ -41,6 +41,9 @@ public final class Extension {
      */
     public static final long VACANT = 1;
 
+    /** Value of {@link #freshUntil} for a value that a client of memcached has declared stale. */
+    public static final long STALE = 2;
+
     static final int HEAD = 2;
     private static final int FRESH = 1;
     private static final int FLAGS = 2;

@@ -117,6 +117,19 @@ class BackupContentsTest {
     }
 
     @Test
+    void aLargeProvisionalValueKeepsItsTtlAndItsDeadline() throws IOException {
+        run(source, "SHIELD ADD p:* WITHIN 600000; DEL p:1; SET p:1 " + "v".repeat(2 << 20) + " EXAT 4000000000");
+        backUp();
+
+        assertThat(restore().exitCode()).isZero();
+        assertThat(ask(target, "EXPIRETIME", "p:1")).isEqualTo("4000000000");
+        try (NodeClient tool = ACCESS.connect(target)) {
+            tool.call("CLIENT", "NO-TOUCH", "ON");
+            assertThat(tool.ask("TTL", "p:1").integer()).isBetween(1L, 600L);
+        }
+    }
+
+    @Test
     void usersComeAlongButReplaceNone() throws IOException {
         run(source, "ACL SETUSER shop on >secret ~shop:* +get; ACL SETUSER both on >old ~* +@all");
         backUp();

@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The time of expiries and of the shield moves only when the test moves it. */
-record StillWorld(AtomicLong nowMs) implements ServerState.World {
+public record StillWorld(AtomicLong nowMs) implements ServerState.World {
     @Override
     public long nanoTime() {
         return System.nanoTime();

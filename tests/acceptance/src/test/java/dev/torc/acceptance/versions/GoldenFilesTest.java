@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +58,20 @@ class GoldenFilesTest {
         Files.copy(build.golden().resolve("dump.rdb"), home.resolve("dump.rdb"));
         try (RunningServer server = RunningServer.plain(home)) {
             verify(server, build);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "TODAY")
+    void provisionalValuesKeepTheirTtlsAndDeadlines(Build build) throws IOException {
+        Directories.copy(build.golden().resolve("provisional"), home.resolve("appendonlydir"));
+        try (RunningServer server = RunningServer.plain(home, "appendonly yes")) {
+            List<String> keys = List.of("p:set", "p:renewed", "p:endless");
+            assertThat(keys)
+                    .map(key -> ask(server, "EXPIRETIME " + key))
+                    .containsExactly("4000000600", "4000000900", "-1");
+            ask(server, "CLIENT NO-TOUCH ON");
+            assertThat(keys).map(key -> ask(server, "EXPIRETIME " + key)).containsOnly("4000000002");
         }
     }
 

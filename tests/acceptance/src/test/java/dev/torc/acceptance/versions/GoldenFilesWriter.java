@@ -4,11 +4,15 @@ import static dev.torc.acceptance.TorcProcess.await;
 
 import dev.torc.acceptance.Build;
 import dev.torc.acceptance.TorcProcess;
+import dev.torc.acceptance.clients.StillWorld;
+import dev.torc.commands.call.ServerState;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.peers.Directories;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.server.RunningServer;
+import dev.torc.server.TorcServer;
 import dev.torc.store.FormatLevel;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +59,7 @@ class GoldenFilesWriter {
             writeRelayRecords(build);
         }
         if (build == Build.TODAY) {
+            writeProvisionalValues();
             Files.writeString(build.golden().resolve(FormatVersionsTest.FILE), FormatDescription.ofToday(home));
         }
     }
@@ -97,6 +103,26 @@ class GoldenFilesWriter {
             Directories.copy(
                     server.folder.resolve("appendonlydir"), build.golden().resolve("appendonlydir"));
         }
+    }
+
+    /** The clock stands in the year 2096, so that the deadlines are still ahead when the journal is opened. */
+    private void writeProvisionalValues() throws IOException {
+        Path folder = Files.createDirectories(home.resolve("provisional"));
+        TorcServer.Surroundings future = new TorcServer.Surroundings() {
+            @Override
+            public ServerState.World world() {
+                return new StillWorld(new AtomicLong(4_000_000_000_000L));
+            }
+        };
+        try (RunningServer server = RunningServer.plain(folder, future, "appendonly yes", "shield p:*")) {
+            RespConnection client = server.client();
+            client.expect("DEL", "p:set", "p:renewed", "p:endless");
+            client.expect("SET", "p:set", "v", "EX", "600", "TAGS", "1", "t");
+            client.expect("MSET", "p:renewed", "v", "p:endless", "v");
+            client.expect("EXPIRE", "p:renewed", "900");
+        }
+        Files.deleteIfExists(folder.resolve("appendonlydir/torc.lock"));
+        Directories.copy(folder.resolve("appendonlydir"), Build.TODAY.golden().resolve("provisional"));
     }
 
     private static void addRule(RespConnection client, Build build, String... words) {

@@ -5,6 +5,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.data.collection.KeyPage;
 import dev.torc.commands.data.collection.ScanOptions;
 import dev.torc.commands.feature.hosting.ScanCursor;
+import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.Keyspace;
@@ -33,6 +34,7 @@ final class ScanCommands {
             count = Math.max(count, portable.isRounded() ? ScanCursor.COUNT_IF_ROUNDED : 0);
         }
         cursor = page.fill(cursor, count, _ -> false);
+        ShieldedReads.listed(call, options.pattern());
         page.reply(Long.toUnsignedString(
                 isPortable && cursor != 0 ? ScanCursor.number(true, shortProcess(call), cursor) : cursor));
     }
@@ -87,6 +89,7 @@ final class ScanCommands {
                 found[0]++;
             }
         });
+        ShieldedReads.listed(call, pattern);
         reply.endArray(begin, found[0]);
     }
 

@@ -16,6 +16,9 @@ final class SeveralKeys {
 
     /** Runs MGET. Replies null for missing keys and for values that are no strings. */
     static void mGet(Call call) {
+        if (call.count() > 2 && ShieldedReads.awaitsForcedLoad(call)) {
+            return;
+        }
         for (int i = 1; i < call.count(); i++) {
             Key key = call.key(i);
             long record = ShieldedReads.filter(call, key, call.findView(key), call.count() == 2);

@@ -292,7 +292,10 @@ final class Exchange {
      * gone afterwards if another thread is invalidating one of its tags.
      */
     void markStale() {
-        extension.read(extension()).freshUntilMs(nowMs() - 1).unique(0);
+        if (ProvisionalMark.isOn(record)) { // the next reader reloads the value, so it needs no deadline
+            record = partition().setExpiry(call.db(), key(), record, expireAtMs());
+        }
+        extension.read(extension()).freshUntilMs(Extension.STALE).unique(0);
         partition().extensions().set(call().db(), key(), record, extension.write(extensionBytes.address()));
         record = call().findView(key(), Access.PEEK);
     }
@@ -312,6 +315,7 @@ final class Exchange {
         if (isStale() || isVacant()) {
             extension.read(extension()).freshUntilMs(Extension.ALWAYS);
             record = partition().extensions().number(c.db(), key(), record, extension.write(extensionBytes.address()));
+            record = ProvisionalExpiry.enforce(c, key(), record);
         }
         if (!before) {
             record = partition().strings().setRange(c.db(), key(), record, length, c.address(3), more, c.nowMs());

@@ -167,7 +167,7 @@ final class MetaRequests {
             size = reply.equals("HD") ? x.valueLength() : size;
         } else {
             boolean taken = old && x.isLeased();
-            long fresh = old ? x.nowMs() - 1 : Extension.ALWAYS;
+            long fresh = old ? Extension.STALE : Extension.ALWAYS;
             long expireAtMs = old ? x.expireAtMs() : x.expireAtMs(flags.exptime()); // an old value lives no longer
             if (compares || x.keepsData(expireAtMs)) {
                 x.storeUntil(x.call().address(3), size, flags.clientFlags(), expireAtMs, fresh);
@@ -210,7 +210,7 @@ final class MetaRequests {
             return;
         }
         if (exists && flags.has('x')) {
-            long freshUntilMs = flags.has('I') ? x.nowMs() - 1 : Extension.ALWAYS;
+            long freshUntilMs = flags.has('I') ? Extension.STALE : Extension.ALWAYS;
             x.store(x.call().scratch(), 0, flags.clientFlags(), flags.exptime(), freshUntilMs);
         } else if (!exists || !flags.has('I')) {
             x.delete();

@@ -69,6 +69,9 @@ public final class ActiveRule {
     /** When any key of this rule may have changed without a record in {@link GroupChanges}, or 0. */
     volatile long allChangedMs;
 
+    /** When KEYS or SCAN last looked for keys of this rule, or 0. */
+    volatile long listedMs;
+
     private volatile long nextCheckMs;
     private int loggedWarnings;
     private long nextRepeatMs;

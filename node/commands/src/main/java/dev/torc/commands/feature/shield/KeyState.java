@@ -19,6 +19,7 @@ package dev.torc.commands.feature.shield;
  * any                       a SET in an invalidation's window           PROVISIONAL   needs 1, or trust
  * any, unless forced        a doubtful SET with a long TTL              UNVERIFIED    needs 1
  * any, if forced            such a SET, after signs of a writer         UNVERIFIED    needs 1 above the reserve
+ * UNVERIFIED                another value, when no load can be open     FINAL
  * any                       any other SET                               FINAL
  * </pre>
  *
@@ -29,7 +30,9 @@ package dev.torc.commands.feature.shield;
  * <p>An invalidation during a verification may be the loader's own, and must then not pay for the next one. But a
  * client cannot tell a forced miss from another, and runs the same program for both. So after a round without an
  * invalidation, the key {@linkplain #TRUSTED trusts} that invalidations come from writers, and each pays for its own
- * verification.
+ * verification. So does one after which the row has evidently changed since the last verification.
+ *
+ * <p>A slow loader can pass for a writer, and so earn credit and trust. {@link Backoff} bounds what follows from that.
  *
  * <p>Rules with options promise freshness at any cost, and verify without credit.
  */
@@ -67,11 +70,16 @@ final class KeyState {
     /** The credit that only verifications may spend, since they bound the staleness. */
     private static final int RESERVE = 2;
 
-    private static final int CREDIT_MAX = 7;
+    private static final int CREDIT_BITS = 3;
+    private static final int CREDIT_MAX = (1 << CREDIT_BITS) - 1;
+
+    /** The bits of a {@link #summary} that hold the length of the chain and the credit. */
+    private static final int COUNTS = 0x1FF;
 
     /** How many invalidations are trusted after a round without any. The limit covers keys whose loaders differ. */
     private static final int TRUSTED = 16;
 
+    private final Backoff backoff = new Backoff();
     private State state = State.NEW;
     private int credit;
     private int trust;
@@ -96,6 +104,9 @@ final class KeyState {
 
     private long deadlineMs;
 
+    /** How long after the window the verification is due. The deadline includes it. */
+    private long delayMs;
+
     /** The deadline of this round's values if they are doubtful, or 0. */
     private long doubtEndMs;
 
@@ -103,6 +114,7 @@ final class KeyState {
     void reset(long summary) {
         state = summary == 0 ? State.NEW : State.UNVERIFIED;
         credit = summary == 0 ? RESERVE + EARNED : (int) (summary & CREDIT_MAX);
+        backoff.reset((int) (summary & COUNTS) >> CREDIT_BITS);
         trust = 0;
         isUndisturbed = false;
         owedUntilMs = summary;
@@ -112,15 +124,20 @@ final class KeyState {
         clearDeadlines();
     }
 
-    /** Returns until when a verification is outstanding, with the credit in the lowest bits; or 0. */
+    /** Returns until when a verification is outstanding, with the {@link #COUNTS} in the lowest bits; or 0. */
     long summary(long nowMs) {
-        return hasValue() && nowMs < owedUntilMs ? owedUntilMs & ~CREDIT_MAX | credit : 0;
+        return hasValue() && nowMs < owedUntilMs
+                ? owedUntilMs & ~COUNTS | (long) backoff.length() << CREDIT_BITS | credit
+                : 0;
     }
 
     // ---- events
 
-    /** @param dueMs when the reader's SET is expected at the latest */
-    void missed(long dueMs, long nowMs) {
+    /**
+     * @param digest that of the last value that was kept
+     * @param dueMs when the reader's SET is expected at the latest
+     */
+    void missed(long digest, long dueMs, long nowMs) {
         boolean isQuiet = isQuiet(nowMs);
         if (isQuiet) {
             trust = isUndisturbed && !isLoading() ? TRUSTED : trust;
@@ -128,7 +145,8 @@ final class KeyState {
         }
         if (nowMs < owedUntilMs) {
             isForced = true;
-            if ((hasValue() || nowMs <= deadlineMs) && nowMs + SKEW_MS >= windowEndMs) {
+            if ((hasValue() || nowMs <= deadlineMs) && nowMs + SKEW_MS >= windowEndMs + delayMs) {
+                backoff.verifying(digest, nowMs);
                 spend();
                 clearDeadlines();
             }
@@ -141,12 +159,15 @@ final class KeyState {
     }
 
     void invalidated(long atMs) {
+        backoff.changed(atMs);
         isUndisturbed &= isQuiet(atMs) && !isLoading();
         if (state != State.NEW) {
             state = isLoading() && !isQuiet(atMs) ? State.OVERTAKEN : State.MISSING;
         }
         owedUntilMs = 0;
         isDropping = false;
+        deadlineMs -= delayMs;
+        delayMs = 0;
     }
 
     /**
@@ -154,6 +175,7 @@ final class KeyState {
      * One of them then loads, and that reload earns nothing.
      */
     void crowdWaits() {
+        backoff.dropPaid();
         if (state == State.OVERTAKEN && followsDelete && credit == RESERVE) {
             credit++;
             followsDelete = false;
@@ -161,7 +183,8 @@ final class KeyState {
     }
 
     /** Called when a value shows that one of its tags was invalidated before its round began. */
-    void tagInvalidated() {
+    void tagInvalidated(long atMs) {
+        backoff.changed(atMs);
         if (isForced && windowEndMs == 0) {
             earn();
         }
@@ -182,9 +205,15 @@ final class KeyState {
         }
     }
 
+    /** Called when another value replaces a doubtful one. It is doubtful until a time, or not at all for 0. */
+    void doubtEndsAt(long endMs) {
+        doubtEndMs = endMs;
+    }
+
     /** @param isReloading whether a later load is under way, so that the round continues */
     void dropped(boolean isReloading, long ttlMs, long nowMs) {
         if (!isDropping) {
+            backoff.dropped(nowMs);
             spend();
         }
         isDropping = true;
@@ -193,6 +222,13 @@ final class KeyState {
         state = isReloading ? State.LOADING : State.DROPPED;
         owedUntilMs = nowMs + ttlMs;
         loadEnded(nowMs);
+    }
+
+    /** Called before {@link #stored} for a value that depends only on its row. No load changes a row. */
+    void rowLoaded(long digest, long nowMs) {
+        if (credit == 0 && trust == 0 && isInWindow(nowMs) && !backoff.hasVerified(digest)) {
+            trust = 1;
+        }
     }
 
     void loadEnded(long nowMs) {
@@ -205,7 +241,11 @@ final class KeyState {
      * @param graceMs how long the value outlives the window, so that one reader can verify it while the others hit
      */
     long stored(ActiveRule rule, long ttlMs, boolean allowsGuess, long graceMs, long nowMs) {
-        deadlineMs = windowEndMs < nowMs ? deadlineMs : Math.max(deadlineMs, windowEndMs + graceMs);
+        if (isInWindow(nowMs)) {
+            long undelayedMs = Math.max(deadlineMs - delayMs, windowEndMs + graceMs);
+            delayMs = rule.isAdaptive() ? backoff.delayMs(rule.windowMs()) : 0;
+            deadlineMs = undelayedMs + delayMs;
+        }
         isUndisturbed &= state != State.MISSING;
         if (credit == 0 && trust > 0 && deadlineMs >= nowMs) {
             trust--;
@@ -242,6 +282,7 @@ final class KeyState {
     private void clearDeadlines() {
         windowEndMs = 0;
         deadlineMs = 0;
+        delayMs = 0;
         doubtEndMs = 0;
     }
 
@@ -264,7 +305,7 @@ final class KeyState {
     }
 
     boolean canDrop() {
-        return isDropping || credit > RESERVE;
+        return isDropping || credit > RESERVE && backoff.allowsDrop();
     }
 
     /** Returns whether the credit covers an early reload as well as the verification. */
@@ -274,7 +315,7 @@ final class KeyState {
 
     /** Returns until when a reloaded value would only get the same deadline again, or 0. */
     long provisionalUntilMs(long nowMs) {
-        return nowMs <= deadlineMs && nowMs < owedUntilMs ? windowEndMs : 0;
+        return nowMs <= deadlineMs && nowMs < owedUntilMs ? windowEndMs + delayMs : 0;
     }
 
     /** Returns whether no load can be under way. The first SET of a round may take as long as any load. */

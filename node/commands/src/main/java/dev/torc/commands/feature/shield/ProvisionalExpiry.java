@@ -60,17 +60,26 @@ public final class ProvisionalExpiry {
     public static void enforce(Call call, Key key) {
         long record = PartitionShield.of(call.partition(key)) == null ? 0 : call.findMetadata(key, Access.PEEK);
         if (record != 0 && isProtected(record)) {
-            long clientMs = ProvisionalMark.clientExpireAtMs(record);
-            long realMs = limit(call, key, record, Record.extension(record), clientMs, true);
-            if (realMs != clientMs && realMs != Record.expireAtMs(record)) {
-                expire(call, key, record, clientMs, realMs);
-            }
+            enforce(call, key, record);
         }
+    }
+
+    /** Like {@link #enforce(Call, Key)}, for a string or JSON document that was found. Returns its record. */
+    public static long enforce(Call call, Key key, long record) {
+        long clientMs = ProvisionalMark.clientExpireAtMs(record);
+        long realMs = limit(call, key, record, Record.extension(record), clientMs, true);
+        return realMs == clientMs || realMs == Record.expireAtMs(record)
+                ? record
+                : expire(call, key, record, clientMs, realMs);
     }
 
     private static long expire(Call call, Key key, long record, long clientMs, long realMs) {
         Partition partition = call.partition(key);
+        boolean wasMarked = ProvisionalMark.isOn(record);
         long changed = partition.setExpiry(call.db(), key, record, realMs);
+        if (!wasMarked && clientMs == realMs) {
+            return changed; // a void mark stays, because a value that is copied in pieces gets its deadline last
+        }
         long extension = Record.extension(changed);
         long marked = marked(call, extension, clientMs, realMs);
         return marked == extension ? changed : partition.extensions().number(call.db(), key, changed, marked);
@@ -101,7 +110,8 @@ public final class ProvisionalExpiry {
     private static long limit(Call call, Key key, long record, long extension, long expireAtMs, boolean isNew) {
         PartitionShield shield = PartitionShield.of(call.partition(key));
         ActiveRule rule = shield == null ? null : shield.ruleOf(key);
-        if (shield == null || rule == null) {
+        // A placeholder or a value that is declared stale already makes its next reader load.
+        if (shield == null || rule == null || Extension.freshUntil(extension) <= Extension.STALE) {
             return expireAtMs;
         }
         long nowMs = shield.shield.nowMs();

@@ -26,8 +26,17 @@ public enum ProxyReads {
      * later command of their client.
      */
     MISSED,
-    /** Reads that get what is there, at once: their clients watch keys, cache replies, or have NO-TOUCH on. */
-    EXACT;
+    /** Reads that get what is there, at once, and see a value's deadline as its TTL. Their clients may copy keys. */
+    EXACT,
+    /**
+     * Like EXACT, but with the TTL that was set: their clients watch keys or cache replies. Earlier releases ignore
+     * this capability, so a proxy announces EXACT before it.
+     */
+    WATCHED;
+
+    boolean isExact() {
+        return this == EXACT || this == WATCHED;
+    }
 
     /** Returns the word for CLIENT CAPA. */
     public String capability() {

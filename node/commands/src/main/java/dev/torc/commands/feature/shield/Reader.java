@@ -74,7 +74,7 @@ public final class Reader {
      */
     long takeGiveUpMs(long keyHash) {
         long taken = keyHash == hash ? giveUpMs : 0;
-        giveUpMs = 0;
+        giveUpMs -= taken;
         return taken;
     }
 
@@ -96,7 +96,11 @@ public final class Reader {
     }
 
     boolean mayWait(long nowMs) {
-        return !ban.holds(nowMs);
+        return !isShared && !ban.holds(nowMs);
+    }
+
+    boolean hasWaited() {
+        return giveUpMs != 0;
     }
 
     /** Postpones the running request. */

@@ -45,6 +45,11 @@ final class ShieldedKey {
     /** The last miss before the last invalidation. */
     private long overtakenMs;
 
+    /** The time over which the overtaken loads began, and until when their SETs are therefore expected. */
+    private long spreadMs;
+
+    private long dropsUntilMs;
+
     /** How many readers of the round have missed, and how many have waited or kept hitting instead. */
     private int misses;
 
@@ -58,6 +63,9 @@ final class ShieldedKey {
 
     /** The digest of the last value that was kept. */
     long digest;
+
+    /** Whether two rounds have stored the same value, so that values probably contain no timestamps. */
+    private boolean isRepeatable;
 
     /** The expiry time of the value that is to be refreshed, and when that begins, in Unix milliseconds. */
     long expireAtMs;
@@ -78,6 +86,8 @@ final class ShieldedKey {
         state.reset(summary);
         db = itsDb;
         hash = itsHash;
+        digest = 0;
+        isRepeatable = false;
         missedMs = 0;
         beganWithProbe = false;
         loadMs = 0;
@@ -113,7 +123,7 @@ final class ShieldedKey {
             saved = isRefreshing ? CROWD : readers.hasBeenWoken() ? saved : 0;
         }
         missedMs = nowMs;
-        state.missed(nowMs + rule.history.expectedMs(0), nowMs);
+        state.missed(digest, nowMs + rule.history.expectedMs(0), nowMs);
     }
 
     /** Called when a client finds no value to delete or replace. During a forced load, the shield has misled it. */
@@ -135,7 +145,17 @@ final class ShieldedKey {
     void invalidated(long atMs) {
         state.invalidated(atMs);
         overtakenMs = missedMs;
+        spreadMs = missedMs - beganMs;
         isRefreshing = false;
+    }
+
+    /** Notes a value that is kept, before its load {@linkplain #ended ends}. The digest is 0 if it is unknown. */
+    void kept(long itsDigest, long nowMs) {
+        isRepeatable |= state.isLoading() && itsDigest != 0 && itsDigest == digest && nowMs > lastSetMs;
+        if (isRepeatable && itsDigest != 0) {
+            state.rowLoaded(itsDigest, nowMs);
+        }
+        digest = itsDigest;
     }
 
     /** Ends a load whose client has sent its value. */
@@ -145,7 +165,8 @@ final class ShieldedKey {
             learn(sender, shield, nowMs);
         }
         lastSetMs = nowMs;
-        if (open == 1) {
+        dropsUntilMs = state.isDropping() ? dropsUntilMs : nowMs + spreadMs + 1;
+        if (open == 1 && nowMs - missedMs <= rule.history.longestMs()) {
             rule.history.readsTwice(false); // every miss has had its SET
         }
         if (open > 0 || state.isForced() && wasMissed(nowMs) || state.isLoading()) {
@@ -200,7 +221,9 @@ final class ShieldedKey {
     boolean isReloading(long nowMs) {
         return state.isLoading()
                 && !state.isOvertaken()
-                && (!state.isDropping() || nowMs - lastSetMs <= Math.min(loadMs, rule.history.usualMs()) / 8 + 1)
+                && (!state.isDropping()
+                        || nowMs <= dropsUntilMs
+                                && nowMs - lastSetMs <= Math.min(loadMs, rule.history.usualMs()) / 8 + 1)
                 && isTooSoonAfter(beganMs, nowMs)
                 && nowMs <= overtakenMs + rule.history.expectedMs(0);
     }

@@ -8,9 +8,9 @@ import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.commands.feature.tracking.ClientTracking;
+import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.settings.ShieldRule;
-import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
@@ -109,6 +109,44 @@ public final class ShieldedReads {
         return record;
     }
 
+    /**
+     * Notes a KEYS or SCAN. Its client may delete what it finds, and overlook a key that is being verified.
+     *
+     * @param pattern the argument with the pattern, or 0
+     */
+    public static void listed(Call call, int pattern) {
+        Shield shield = Shield.of(call.server());
+        if (shield.isOn() && !onlyObserves(call.client())) {
+            byte[] glob = pattern == 0 ? new byte[] {'*'} : Memory.toArray(call.address(pattern), call.length(pattern));
+            shield.rules().stream()
+                    .filter(rule -> rule.mayOverlap(glob))
+                    .forEach(rule -> rule.listedMs = shield.nowMs());
+        }
+    }
+
+    /**
+     * Lets an MGET of several keys wait, once, for a load that the shield has caused. It has opened no load yet, so
+     * nobody waits for it in turn. Returns whether it is postponed.
+     */
+    public static boolean awaitsForcedLoad(Call call) {
+        if (PartitionShield.of(call.keyspace().partition(0)) == null
+                || Reader.find(call.client()) instanceof Reader reader && reader.hasWaited()) {
+            return false;
+        }
+        for (int i = 1; i < call.count(); i++) {
+            Key key = call.key(i);
+            if (PartitionShield.of(call.partition(key)) instanceof PartitionShield shield
+                    && shield.find(call.db(), key.hash()) instanceof ShieldedKey known
+                    && known.state.isForced()
+                    && known.state.isLoading()
+                    && call.findMetadata(key, Access.PEEK) == 0
+                    && waits(call, shield, key, known, 0, shield.shield.nowMs())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the expiry time that a client sees. Tools that copy or cache a value need its deadline. */
     public static long expireAtMs(Call call, long record) {
         long layout = Record.layout(record);
@@ -121,7 +159,8 @@ public final class ShieldedReads {
 
     /** A proxy asks for the TTL of the hot keys that it tracks, precisely so that they can be refreshed early. */
     private static boolean onlyObserves(Client client) {
-        return client.noTouch() || Reader.proxyReads(client) != null && ClientTracking.of(client) != null;
+        ProxyReads reads = Reader.proxyReads(client);
+        return client.noTouch() || reads != null && reads != ProxyReads.WATCHED && ClientTracking.of(client) != null;
     }
 
     // ---- hits
@@ -226,17 +265,8 @@ public final class ShieldedReads {
         Reader reader = Reader.find(client);
         long giveUpMs = reader == null ? 0 : reader.takeGiveUpMs(key.hash());
         boolean isShared = reader != null && reader.isShared();
-        boolean waits = mayWait
-                && !isShared
-                && (reader == null || reader.mayWait(nowMs))
-                && (giveUpMs == 0 || nowMs < giveUpMs)
-                && known.readers.isWorthWaiting(client.id(), giveUpMs != 0, rule.history, nowMs)
-                && !ReplicaMisses.areOnReplica(call)
-                && !shield.isHeldOff(call.db(), key, rule, nowMs)
-                && allowsEarlyMiss(call)
-                && client.connection().hasOneRequest();
-        if (waits) {
-            await(call, call.partition(key), known, giveUpMs, nowMs);
+        if (mayWait && waits(call, shield, key, known, giveUpMs, nowMs)) {
+            call.partition(key).stats().forgetMiss();
             return;
         }
         if (giveUpMs != 0) {
@@ -289,13 +319,27 @@ public final class ShieldedReads {
         return Math.min(2 * rule.history.longestMs(), LoadHistory.WAIT_MS_MAX);
     }
 
-    private static void await(Call call, Partition partition, ShieldedKey known, long giveUpMs, long nowMs) {
+    /** Postpones a reader if it can wait and that is worthwhile. {@code giveUpMs} is 0 unless it has waited before. */
+    private static boolean waits(
+            Call call, PartitionShield shield, Key key, ShieldedKey known, long giveUpMs, long nowMs) {
+        Client client = call.client();
+        Reader reader = Reader.find(client);
+        boolean waits = (reader == null || reader.mayWait(nowMs))
+                && (giveUpMs == 0 || nowMs < giveUpMs)
+                && known.readers.isWorthWaiting(client.id(), giveUpMs != 0, known.rule.history, nowMs)
+                && !ReplicaMisses.areOnReplica(call)
+                && !shield.isHeldOff(call.db(), key, known.rule, nowMs)
+                && allowsEarlyMiss(call)
+                && client.connection().hasOneRequest();
+        if (!waits) {
+            return false;
+        }
         long atMostUntilMs = giveUpMs == 0 ? nowMs + longestWaitMs(known.rule) : giveUpMs;
-        partition.stats().forgetMiss();
         if (giveUpMs == 0) {
             known.readerWaits();
         }
-        Reader.of(call.client()).await(known, atMostUntilMs, nowMs, call.server()::nanoTime);
+        Reader.of(client).await(known, atMostUntilMs, nowMs, call.server()::nanoTime);
+        return true;
     }
 
     private static void open(Call call, Key key, ShieldedKey known, long nowMs) {
@@ -309,7 +353,7 @@ public final class ShieldedReads {
         Client client = call.client();
         return call.mayWait()
                 && !client.noTouch()
-                && Reader.proxyReads(client) != ProxyReads.EXACT
+                && !(Reader.proxyReads(client) instanceof ProxyReads reads && reads.isExact())
                 && WatchedKeys.count(client) == 0;
     }
 }

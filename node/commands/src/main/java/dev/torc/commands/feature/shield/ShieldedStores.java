@@ -47,7 +47,8 @@ public final class ShieldedStores {
         if (known != null) {
             long ttlMs = ProvisionalExpiry.ttlMs(call, expireAtMs);
             boolean isSurplus = known.loads.open(nowMs) == 0;
-            long digest = known.wasMissed(nowMs) || !isSurplus ? Xxh3.hash(value, length) : 0;
+            long digest =
+                    known.wasMissed(nowMs) || !isSurplus || known.state.isUnverified() ? Xxh3.hash(value, length) : 0;
             boolean isOverdue = extendWindowIfSlow(call, shield, key, known, nowMs);
             boolean isSuspect = known.loads.isSuspect(digest, nowMs)
                     || isOverdue && rule.isAdaptive()
@@ -56,10 +57,11 @@ public final class ShieldedStores {
             isKept &= !isSuspect || rule.isAdaptive() && !known.drops(digest != known.digest, nowMs);
             isKept = isKept && survivesDoubt(call, shield, known, digest, ttlMs, nowMs);
             boolean isReloading = known.isReloading(nowMs);
-            end(call, shield, known, isKept, nowMs);
             if (isKept) {
-                known.digest = digest;
-            } else {
+                known.kept(digest, nowMs);
+            }
+            end(call, shield, known, isKept, nowMs);
+            if (!isKept) {
                 known.state.dropped(isReloading, ttlMs, nowMs);
             }
         }
@@ -109,6 +111,12 @@ public final class ShieldedStores {
      */
     private static boolean survivesDoubt(
             Call call, PartitionShield shield, ShieldedKey known, long digest, long ttlMs, long nowMs) {
+        if (known.rule.listedMs >= known.beganMs) {
+            known.hiddenFromWriter(nowMs);
+        }
+        if (known.state.isUnverified() && digest != known.digest) {
+            known.state.doubtEndsAt(known.wasMissed(nowMs) ? nowMs + known.rule.windowMs() : 0);
+        }
         if (!known.wasMissed(nowMs)) {
             return true;
         }
@@ -223,7 +231,7 @@ public final class ShieldedStores {
         if (ageMs <= rule.windowMs()) {
             ShieldedKey tagged = shield.open(call.db(), key, rule, nowMs);
             if (partition.tags().admits(key, tags, Math.max(since, tagged.invalidation))) {
-                tagged.state.tagInvalidated();
+                tagged.state.tagInvalidated(nowMs - ageMs);
             }
             tagged.state.windowEndsAt(nowMs - ageMs + rule.windowMs());
         }

@@ -8,7 +8,7 @@
  * a value that is stored shortly after a change gets a deadline, and the load after that is its <em>verification</em>.
  *
  * <ol>
- *   <li>A load that the shield caused never justifies another ({@code KeyState}).
+ *   <li>A load that the shield caused never justifies another ({@code KeyState}, {@code Backoff}).
  *   <li>Clients see only misses and delays. TTL reports what the client set ({@code ProvisionalExpiry}).
  *   <li>A guess removes no protection. Unless its key was invalidated, a value with a short TTL is left alone.
  *   <li>A load that others waited for is verified by one later load.

@@ -110,6 +110,26 @@ record Behaviour(
                 47_000);
     }
 
+    /** Returns one reader of a row that never changes, who loads once without a rule. */
+    static Behaviour unchanged(SplittableRandom random) {
+        return new Behaviour(
+                oneOf(random, Connections.values()),
+                random.nextInt(5) == 0,
+                program(random),
+                false,
+                random.nextBoolean(),
+                1,
+                1_000,
+                20,
+                0,
+                0,
+                3_600_000,
+                false,
+                0,
+                0,
+                0);
+    }
+
     /** Any commands around a query and a SET. No DEL follows the last SET, or nothing would be cached. */
     private static List<Step> program(SplittableRandom random) {
         List<Action> actions =

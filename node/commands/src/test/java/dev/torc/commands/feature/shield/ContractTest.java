@@ -20,15 +20,17 @@ import org.junit.jupiter.api.Test;
  * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and
  * stores it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot
  * value is then served while one reader verifies it, for at most 1.5 L + 10 ms. If writers send no delete, the third
- * invariant leaves a short TTL alone, which then takes the place of W.
+ * invariant leaves a short TTL alone, which then takes the place of W. The applications rest before a chain of
+ * verifications gets long enough to be postponed, which {@link InvariantsTest} covers.
  *
- * <p>The manual exempts three kinds of stale values, which count only towards the stale reads. Verifying the first two
- * would break the first invariant, because a loader alone can send the same commands.
+ * <p>The manual exempts three kinds of stale values, which count only towards the stale reads. In each case, clients
+ * that must not be verified again can send the same commands.
  *
  * <ul>
- *   <li>A writer's SET has overtaken a load that the shield caused.
+ *   <li>A writer's SET has overtaken a load that the shield caused. A loader with two SETs looks the same.
  *   <li>The loaders delete their own key, and have used up the two rounds of the last evident writer's delete.
- *   <li>The load has outlasted the window.
+ *   <li>The load has outlasted the window, and looks like a writer's SET: writers send SETs, or another load has stored
+ *       a value since its miss.
  * </ul>
  */
 class ContractTest {
@@ -37,7 +39,7 @@ class ContractTest {
     private static final int SHORT_TTL_MS = 30_000;
     private static final int SEEDS = Integer.getInteger("torc.seeds", 2_000);
     private static final int QUICK_SEEDS = 60;
-    private static final int USUAL_SEEDS = 150;
+    private static final int USUAL_SEEDS = Integer.getInteger("torc.usualSeeds", 300);
     private static final int QUICK_USUAL_SEEDS = 6;
 
     /** The time in which the next reader of a hot key arrives to refresh it. */
@@ -58,7 +60,10 @@ class ContractTest {
     }
 
     private void check(IntStream arbitrarySeeds, IntStream usualSeeds) {
-        arbitrarySeeds.forEach(this::checkArbitraryProgram);
+        arbitrarySeeds.forEach(seed -> {
+            checkArbitraryProgram(seed);
+            checkUnchangedRow(seed);
+        });
         usualSeeds.forEach(this::checkUsualApplication);
         assertThat(breaches).isEmpty();
         assertThat(savedStaleReads).isPositive();
@@ -77,6 +82,17 @@ class ContractTest {
             for (int i = 0; i < keys.size(); i++) {
                 checkKey("seed " + seed + ", p:" + i + ", " + behaviour, keys.get(i), boundMs);
             }
+        }
+    }
+
+    /** Needs no ledger: in 15 minutes, a chain has at most 32 drops, 32 verifications, and four that back off. */
+    private void checkUnchangedRow(int seed) {
+        Behaviour behaviour = Behaviour.unchanged(new SplittableRandom(seed));
+        try (ShieldedServer server = new ShieldedServer("p:*")) {
+            SimulatedApplication key = new SimulatedApplication(server, "p:1", behaviour, seed);
+            run(server, List.of(key), 900_000);
+            int loadsMax = behaviour.deletesWhileLoading() ? 1 + 32 + 32 + 4 : 3;
+            checkAtMost("unchanged seed " + seed + ", " + behaviour, "loads", key.loads, loadsMax);
         }
     }
 

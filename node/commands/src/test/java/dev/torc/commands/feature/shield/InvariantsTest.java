@@ -53,6 +53,100 @@ class InvariantsTest {
         assertThat(rounds).isBetween(1, roundsMax);
     }
 
+    /** These loaders pass for a writer and a reader. Five quadruplings take the window to over half an hour. */
+    @ParameterizedTest
+    @CsvSource({
+        "500; A del p:1; A get p:1; A set p:1 v, 8",
+        "500; A del p:1; A get p:1; A set p:1 v#, 37",
+        "9000; B del p:1; B get p:1; A set p:1 v#, 37",
+        "500; A del p:1; A get p:1; A del p:1; A set p:1 v#, 69"
+    })
+    void aChainOfForcedRoundsDiesOut(String load, int roundsMax) {
+        int rounds = 0;
+        for (int read = 0; read < 1_800; read++) {
+            if (server.run("1000; A get p:1").equals(MISS)) {
+                server.run("A set p:1 lock nx ex 10; " + load.replace("#", Integer.toString(rounds++)));
+            }
+        }
+        assertThat(rounds).isBetween(1, roundsMax);
+        assertThat(server.run("31000; B del p:1; A get p:1; A set p:1 old; 2001; A get p:1"))
+                .as("after an independent change")
+                .isEqualTo(MISS);
+    }
+
+    /** Each commit becomes visible 400 ms after its delete, and even the first delete closely follows a load. */
+    @ParameterizedTest
+    @ValueSource(ints = {2_100, 2_200, 2_300, 2_400, 2_500})
+    void aPeriodicWritersLastChangeIsVerified(int periodMs) {
+        for (int changes = 1; changes <= 9; changes++) {
+            String key = "p:" + changes;
+            int row = 0;
+            int loaded = 0;
+            int loadedMs = -1;
+            for (int ms = 0; ms < changes * periodMs + 1_000; ms += 50) {
+                if (ms < changes * periodMs && ms % periodMs == 300) {
+                    server.run("B del " + key);
+                }
+                row += row < changes && ms % periodMs == 700 ? 1 : 0;
+                if (ms == loadedMs) {
+                    server.run("A set " + key + " " + loaded);
+                } else if (ms > loadedMs && server.run("A get " + key).equals(MISS)) {
+                    loaded = row;
+                    loadedMs = ms + 200;
+                }
+                server.run("50");
+            }
+            assertThat(server.run("A get " + key)).isEqualTo(Integer.toString(changes));
+        }
+    }
+
+    @Test
+    void aLateCrowdOfMultiKeyReadersWaitsForTheVerification() {
+        server.run("B del p:1; A get p:1; 200; A mset p:1 old p:0 v; 5000; A mget p:0 p:1 p:2");
+        List<Connection> crowd = Stream.generate(server::connect).limit(20).toList();
+        crowd.forEach(reader -> assertThat(reader.send("mget p:0 p:1 p:2")).isEqualTo(WAITS));
+        server.run("200; A set p:1 new");
+        assertThat(crowd).extracting(Connection::reply).containsOnly("*3 v new nil");
+    }
+
+    @Test
+    void aMultiKeyReaderWaitsOnlyOnce() {
+        server.run("B del p:1 p:2; A mget p:1 p:2; 200; A mset p:1 v p:2 v; 5000; A mget p:1 p:2");
+        Connection reader = server.connect();
+        assertThat(reader.send("mget p:1 p:2")).isEqualTo(WAITS);
+        server.run("A set p:1 new");
+        assertThat(reader.reply()).isEqualTo("*2 new nil");
+    }
+
+    @Test
+    void multiKeyReadersStopWaitingForARowThatIsGone() {
+        server.run("B del p:1; A get p:1; 20; A mset p:0 v p:1 v; 5000; A get p:1");
+        Connection reader = server.connect();
+        assertThat(reader.send("mget p:0 p:1")).isEqualTo(WAITS);
+        server.advance(100);
+        assertThat(reader.reply()).isEqualTo("*2 v nil");
+        assertThat(server.connect().send("mget p:0 p:1")).isEqualTo("*2 v nil");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c, c", "b, nil"})
+    void aWriteThatNoLoadCanHaveSentEndsTheDoubt(String written, String kept) {
+        server.run("A get p:1; A set p:1 v; B set p:1 a; 1500; B set p:1 b; 1000; B set p:1 " + written);
+        assertThat(server.run("5000; A get p:1")).isEqualTo(kept);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "A memcached p:1 mg_p:1_N30_t, HD t30 W",
+        "A set p:1 v ex 600; A memcached p:1 md_p:1_I; A memcached p:1 mg_p:1_t, HD t600 X W",
+        "A set p:1 v ex 600; A memcached p:1 md_p:1_I_T60; A memcached p:1 mg_p:1_t, HD t60 X W"
+    })
+    void entriesThatAskForALoadKeepTheirTtl(String steps, String reply) {
+        assertThat(server.run("B del p:1; " + steps)).isEqualTo(reply);
+        assertThat(server.run("A memcached p:1 ms_p:1_1_T600 v; 2001; A exists p:1"))
+                .isEqualTo(":0");
+    }
+
     @Test
     void aForgottenKeyIsStillVerifiedOnlyOnce() {
         String stampede = "A get {p}:1; B get {p}:1; B set {p}:1 a; A set {p}:1 b; 3000";
@@ -72,13 +166,13 @@ class InvariantsTest {
 
     /** A writer whose period is just over the window meets every verification. */
     @ParameterizedTest
-    @ValueSource(strings = {"10; B del p:1; 10; A set p:1 old", "20; A set p:1 v; B del p:1"})
+    @ValueSource(strings = {"10; B del p:1; 10; A set p:1 old#", "20; A set p:1 v#; B del p:1"})
     void aWriterInStepWithTheVerificationsIsTrusted(String verification) {
         server.run("B del p:1; A get p:1; 20; A set p:1 v");
         for (int i = 0; i < 18; i++) {
             assertThat(server.run("2100; A get p:1")).as("change %d", i).isEqualTo(MISS);
-            if (server.run(verification + "; A get p:1").equals(MISS)) {
-                server.run("20; A set p:1 old");
+            if (server.run(verification.replace("#", "" + i) + "; A get p:1").equals(MISS)) {
+                server.run("20; A set p:1 old" + i);
             }
         }
     }
@@ -96,6 +190,8 @@ class InvariantsTest {
             strings = {
                 "B set p:1 new; 20; A set p:1 old",
                 "A set p:1 new; 20; B set p:1 old; 2001",
+                "B keys p:*; 20; A set p:1 old; 2001",
+                "B scan 0; 20; A set p:1 old; 2001",
                 "B exists p:1; 20; A set p:1 old; 2001",
                 "B set p:1 new xx; 20; A set p:1 old; 2001",
                 "B memcached p:1 replace_p:1_0_0_1 n; 20; A set p:1 old; 2001"
@@ -110,6 +206,12 @@ class InvariantsTest {
     @ValueSource(strings = {"A get p:1; 150; A get p:1", "A get p:1; A get p:1; A get p:1; A get p:1"})
     void oneDeleteCostsOneDrop(String misses) {
         server.run("A get p:0; 500; A set p:0 v; " + misses + "; 20; B del p:1; 30; A set p:1 old");
+        assertThat(server.run("A get p:1; 50; A set p:1 new; A get p:1")).isEqualTo("new");
+    }
+
+    @Test
+    void fastReloadsAreNotMistakenForTheTwinsOfASlowLoad() {
+        server.run("A get p:1; A get p:1; 30; B del p:1; 1000; A set p:1 old");
         assertThat(server.run("A get p:1; 50; A set p:1 new; A get p:1")).isEqualTo("new");
     }
 
@@ -184,6 +286,8 @@ class InvariantsTest {
         "set p:1 v ex 600 fresh 60000; A ttl p:1, :600",
         "set p:1 v ex 600; A getex p:1 persist; A ttl p:1, :-1",
         "set p:1 v; A persist p:1, :0",
+        "memcached p:1 mg_p:1_N600; A memcached p:1 ms_p:1_1_MA v; A ttl p:1, :600",
+        "set p:1 v; P client capa proxy-reads-exact proxy-reads-watched; P client tracking on; P ttl p:1, :-1",
         "set p:1 v; A expire p:1 60 nx; A ttl p:1, :60",
         "set p:1 v ex 600; A expire p:1 60 gt, :0",
         "set p:1 v ex 600; A persist p:1; A ttl p:1, :-1",

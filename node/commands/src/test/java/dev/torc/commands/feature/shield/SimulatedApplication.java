@@ -300,7 +300,7 @@ final class SimulatedApplication {
                             && ledger.forcedRounds > 0
                             && (ledger.isForced() || behaviour.deletesWhileLoading())
                     || behaviour.deletesWhileLoading() && ledger.forcedRounds - settledRounds >= 2
-                    || nowMs - missedMs > ContractTest.WINDOW_MS;
+                    || nowMs - missedMs > ContractTest.WINDOW_MS && (behaviour.writesThrough() || loadedMs >= missedMs);
         }
 
         private void store(String options) {
