@@ -16,10 +16,10 @@ final class Backoff {
     private static final int PATIENCE = 32;
 
     /**
-     * A chain backs off at once after this many verifications of one value with prompt changes between them. Two occur
-     * with any stale load.
+     * A chain backs off at once after this many verifications of one value with prompt changes between them. A key's
+     * initial credit pays for four.
      */
-    private static final int REPEATS_MAX = 3;
+    private static final int REPEATS_MAX = 5;
 
     /** At this length the window exceeds any TTL. */
     private static final int LENGTH_MAX = PATIENCE + 15;

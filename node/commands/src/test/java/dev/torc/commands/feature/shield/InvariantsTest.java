@@ -56,7 +56,7 @@ class InvariantsTest {
     /** These loaders pass for a writer and a reader. Five quadruplings take the window to over half an hour. */
     @ParameterizedTest
     @CsvSource({
-        "500; A del p:1; A get p:1; A set p:1 v, 8",
+        "500; A del p:1; A get p:1; A set p:1 v, 10",
         "500; A del p:1; A get p:1; A set p:1 v#, 37",
         "9000; B del p:1; B get p:1; A set p:1 v#, 37",
         "500; A del p:1; A get p:1; A del p:1; A set p:1 v#, 69"
