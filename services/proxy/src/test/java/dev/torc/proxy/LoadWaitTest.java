@@ -151,7 +151,7 @@ class LoadWaitTest {
         client.say("WATCH k");
         cluster.asked("WATCH k").send("+OK\r\n");
         client.say("GET k");
-        asked("GET k", ProxyReads.EXACT).send(MISS);
+        asked("GET k", ProxyReads.WATCHED).send(MISS);
 
         client.say("UNWATCH");
         client.say("GET k");

@@ -128,7 +128,7 @@ final class ScriptedCluster {
                     case "PING" -> owed += words.size() == 1 ? pong : "$13\r\n" + words.get(1) + "\r\n";
                     case "CLIENT" -> {
                         owed += ":1\r\n";
-                        capability = words.get(1).equals("CAPA") ? words.get(2) : capability;
+                        capability = words.get(1).equals("CAPA") ? words.getLast() : capability;
                     }
                     case "READONLY", "HELLO" -> owed += "+OK\r\n";
                     default -> unanswered.add(String.join(" ", words));

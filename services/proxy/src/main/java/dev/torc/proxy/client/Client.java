@@ -183,8 +183,8 @@ class Client implements ConnectionHandler {
         if (state.confirmsDeletes && !fromReplica) {
             kind = LinkKind.confirmingDeletes(kind);
         }
-        if (queue.readsExactly()) {
-            kind = LinkKind.reading(kind, ProxyReads.EXACT);
+        if (queue.reads() != ProxyReads.FIRST) {
+            kind = LinkKind.reading(kind, queue.reads());
         }
         return queue.fetchesLarge() ? LinkKind.bulk(kind) : kind;
     }

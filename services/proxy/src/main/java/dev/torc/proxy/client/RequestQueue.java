@@ -71,7 +71,7 @@ final class RequestQueue {
     private int usualReply;
 
     private boolean fetchesLarge;
-    private boolean readsExactly;
+    private ProxyReads reads = ProxyReads.FIRST;
 
     /** Whether the client is counted among those that wait on a node. */
     private boolean blocked;
@@ -145,14 +145,16 @@ final class RequestQueue {
     @SuppressWarnings("ReferenceEquality") // compares identity: each change makes a new placement
     boolean isOrderAtRisk() {
         boolean large = usualReply > (fetchesLarge ? SMALL_BYTES : LARGE_BYTES);
-        boolean exactly = client.transaction().isWatching() || client.state().noTouch;
+        ProxyReads wanted = client.state().noTouch
+                ? ProxyReads.EXACT
+                : client.transaction().isWatching() ? ProxyReads.WATCHED : ProxyReads.FIRST;
         if (head == null) {
             placement = loop.placement();
-            readsExactly = exactly;
+            reads = wanted;
             fetchesLarge = large;
             return false;
         }
-        return toRepeat > 0 || placement != loop.placement() || large != fetchesLarge || exactly != readsExactly;
+        return toRepeat > 0 || placement != loop.placement() || large != fetchesLarge || wanted != reads;
     }
 
     /** Whether a command of the client waits on a node for a key or for replicas. */
@@ -168,9 +170,9 @@ final class RequestQueue {
         return fetchesLarge;
     }
 
-    /** Whether the shield must show the client what is there. Changes only while no request is unanswered. */
-    boolean readsExactly() {
-        return readsExactly;
+    /** Returns how the client's reads begin. Changes only while no request is unanswered. */
+    ProxyReads reads() {
+        return reads;
     }
 
     /** Appends a request that is about to be sent. */

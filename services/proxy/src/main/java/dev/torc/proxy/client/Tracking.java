@@ -211,7 +211,8 @@ final class Tracking {
         if (known != null && known.isUsable()) {
             return known;
         }
-        NodeLink link = client.links().open(node, LinkKind.reading(client.linkKind(), ProxyReads.EXACT));
+        ProxyReads reads = client.state().noTouch ? ProxyReads.EXACT : ProxyReads.WATCHED;
+        NodeLink link = client.links().open(node, LinkKind.reading(client.linkKind(), reads));
         if (link == null) {
             return null;
         }

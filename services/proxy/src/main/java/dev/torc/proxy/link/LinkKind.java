@@ -38,7 +38,9 @@ public final class LinkKind {
 
     /** The commands that tell a node of a connection's reads, by their ordinal. Nodes without a shield may refuse. */
     private static final List<byte[]> READS_CAPAS = Arrays.stream(ProxyReads.values())
-            .map(reads -> command("CLIENT", "CAPA", reads.capability()))
+            .map(reads -> reads == ProxyReads.WATCHED
+                    ? command("CLIENT", "CAPA", ProxyReads.EXACT.capability(), reads.capability())
+                    : command("CLIENT", "CAPA", reads.capability()))
             .toList();
 
     private LinkKind() {}
