@@ -181,6 +181,29 @@ class HeldRepliesTest {
         }
     }
 
+    @Test
+    void aBlockedPopThatItsOwnLoopServesWaitsForReplicas() throws Exception {
+        TorcServer torc = start(true, "appendonly yes", "event-loops 1");
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + 10 * HOUR.toNanos(), Long.MAX_VALUE);
+        try (TestClient worker = new TestClient(port);
+                TestClient producer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> producer.ask("set a 0").equals("+OK"));
+            worker.send("blpop jobs 0\r\n");
+            FollowTest.awaitTrue(() -> producer.info("blocked_clients").equals("1"));
+            leader.requireAcknowledgements(List.of("a replica that never answers"));
+            producer.send("rpush jobs one\r\n");
+            awaitHeldReply(torc);
+
+            FollowTest.awaitTrue(() -> {
+                pass(Duration.ofSeconds(1), torc);
+                return !HeldReplies.areAny(torc.state());
+            });
+
+            assertThat(worker.reply()).startsWith("-UNCERTAIN");
+        }
+    }
+
     private interface Scene {
         void play() throws IOException;
     }

@@ -256,7 +256,8 @@ class Session implements ConnectionHandler, ClientConnection {
         long after = Math.max(context.log.replyPosition(), elsewhere);
         moreToRun |= client.isStopped();
         long seen = context.log.takeUnsafeSeen();
-        boolean wroteUnsafe = after > before && !context.log.mayTellOf(after);
+        // A blocked command may have been served in an earlier turn of this same loop.
+        boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE) && !context.log.mayTellOf(after);
         long copied = context.writes.end(client) ? context.held.askSuccessors() : Long.MIN_VALUE;
         long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
         if (until > Long.MIN_VALUE && !broken) {
