@@ -263,9 +263,13 @@ class Client implements ConnectionHandler {
         }
     }
 
+    boolean speaksResp() {
+        return true;
+    }
+
     /** Frees the requests that have not run. The connection closes, after an error if one of them awaits a reply. */
     private void rejectInput(String reason) {
-        if (input.isEmpty() || isDiscarding || this instanceof MemcachedClient) {
+        if (input.isEmpty() || isDiscarding || !speaksResp()) {
             breakOff(reason);
         } else {
             isDiscarding = true;

@@ -101,4 +101,9 @@ final class MemcachedClient extends Client implements Translator.Sender {
         sent.merge = reply;
         loop().dispatcher().send(this, sent, encoded);
     }
+
+    @Override
+    boolean speaksResp() {
+        return false;
+    }
 }
