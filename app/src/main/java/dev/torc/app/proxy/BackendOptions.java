@@ -75,7 +75,7 @@ final class BackendOptions {
     @Option(
             names = "--zone",
             paramLabel = "NAME",
-            description = "with --cluster-managers: prefer reading from a node in this zone. Replicas may be stale")
+            description = "with --cluster-managers: prefer reads in this zone. They may be stale without local-reads")
     private @Nullable String zone;
 
     @Option(

@@ -50,4 +50,13 @@ class NodeFileTest {
             assertThat(server.state().process().rewriteConfig()).contains("the file is generated");
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"--local-reads, true", "--verbose, false"})
+    void localReadsAreOnOnlyWithTheirFlag(String flag, boolean isOn) throws IOException {
+        Settings settings = new Settings("/");
+        settings.load(text("--memory", "1gb", flag), _ -> "", _ -> true);
+
+        assertThat(settings.cluster.localReads.isOn()).isEqualTo(isOn);
+    }
 }

@@ -108,6 +108,18 @@ class PartitionTest {
     }
 
     @Test
+    void aReplicaThatLeavesOneReadToItsPrimaryGetsTheNext() {
+        try (Torc torc = client(ofSeconds(60)).connect()) {
+            Cache<String, String> cache = fromReplicas(torc);
+            replica.refusal = "ASK 1 127.0.0.1:" + primary.node.port();
+            assertThat(cache.getIfPresent("k")).isEqualTo("primary");
+
+            replica.refusal = null;
+            assertThat(cache.getIfPresent("k")).isEqualTo("replica");
+        }
+    }
+
+    @Test
     void anotherReplicaIsPreferredToThePrimary() {
         members = List.of(primary, replica, other);
         try (Torc torc = client(ofSeconds(60)).connect()) {

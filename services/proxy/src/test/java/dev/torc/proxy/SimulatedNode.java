@@ -25,6 +25,8 @@ final class SimulatedNode {
     private boolean cutOff;
     private Copy copy = Copy.CURRENT;
     private int reads;
+    private boolean hasLocalReads;
+    private String uncommittedKey = "";
 
     /** What a node does with reads of other nodes' slots after READONLY. */
     enum Copy {
@@ -32,8 +34,6 @@ final class SimulatedNode {
         CURRENT,
         /** Its data is too old, and it names the primary. */
         REDIRECTS,
-        /** It is healthy, but leaves the read to its primary. */
-        ASKS,
         /** Its data is too old, and it knows no primary. */
         REFUSES
     }
@@ -74,6 +74,12 @@ final class SimulatedNode {
 
     void copy(Copy now) {
         copy = now;
+    }
+
+    /** Turns on {@code local-reads}, with one key whose reads are left to the primary. */
+    void localReads(String except) {
+        hasLocalReads = true;
+        uncommittedKey = except;
     }
 
     /** Ends all faults. */
@@ -149,6 +155,9 @@ final class SimulatedNode {
         if (command.equals("CLIENT")) {
             return "+OK\r\n";
         }
+        if (command.equals("INFO")) {
+            return bulk(hasLocalReads ? "read_lease_held:1" : "role:slave");
+        }
         if (command.equals("READONLY")) {
             readOnly.add(socket);
             return "+OK\r\n";
@@ -161,8 +170,9 @@ final class SimulatedNode {
         if (owner < 0 || asReplica && copy == Copy.REFUSES) {
             return "-CLUSTERDOWN The cluster is down\r\n";
         }
-        if (owner != number && !(asReplica && copy == Copy.CURRENT)) {
-            return (copy == Copy.ASKS ? "-ASK " : "-MOVED ") + slot + " 127.0.0.1:" + (owner + 1) + "\r\n";
+        boolean asks = hasLocalReads && words.get(1).equals(uncommittedKey);
+        if (owner != number && (asks || !(asReplica && copy == Copy.CURRENT))) {
+            return (asks ? "-ASK " : "-MOVED ") + slot + " 127.0.0.1:" + (owner + 1) + "\r\n";
         }
         return switch (command) {
             case "GET" -> bulk("of " + words.get(1));

@@ -97,15 +97,16 @@ class ZoneSimulationTest {
 
     @Test
     void aReplicaThatLeavesOneReadToItsPrimaryGetsTheNext() {
-        replica.copy(Copy.ASKS);
+        replica.localReads("k");
         assertThat(read()).isLessThan(FAST_MS);
-        replica.start();
+        replica.localReads("other");
 
         assertThatTheReplicaGetsAllReads();
     }
 
     @Test
     void aReadBehindAnUnansweredWriteFollowsItToThePrimary() {
+        replica.localReads("other");
         assertThatTheReplicaGetsAllReads();
         int before = replica.reads();
         client.send("SET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
@@ -118,6 +119,9 @@ class ZoneSimulationTest {
 
     @Test
     void aWriteWaitsForAnEarlierReadAtTheReplica() {
+        readFor(500);
+        replica.localReads("other");
+        readFor(1_000);
         assertThatTheReplicaGetsAllReads();
         client.send("GET k\r\nSET k v\r\n".getBytes(ISO_8859_1));
         stepOnly(primary);
@@ -126,6 +130,34 @@ class ZoneSimulationTest {
         stepOnly(replica);
         stepOnly(primary);
         assertThat(written).containsExactly("v");
+    }
+
+    @Test
+    void withoutLocalReadsAPipelineUsesBothNodesAtOnce() {
+        assertThatTheReplicaGetsAllReads();
+        client.send("GET k\r\nSET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
+        stepOnly(primary);
+
+        assertThat(written).containsExactly("v");
+        assertThat(primary.reads()).isZero();
+    }
+
+    @Test
+    void readsBehindARedirectedOneAreRepeatedAfterIt() {
+        replica.localReads("flag");
+        assertThatTheReplicaGetsAllReads();
+        client.send("GET flag\r\nGET data\r\n".getBytes(ISO_8859_1));
+        stepOnly(replica);
+        int before = replica.reads();
+        client.send("GET late\r\n".getBytes(ISO_8859_1));
+        stepOnly(replica);
+        assertThat(replica.reads()).isEqualTo(before);
+
+        stepOnly(primary);
+        stepOnly(replica);
+        assertThat(primary.reads()).isEqualTo(2);
+        assertThat(new String(client.take(), ISO_8859_1))
+                .isEqualTo("$7\r\nof flag\r\n$7\r\nof data\r\n$7\r\nof late\r\n");
     }
 
     private void stepOnly(SimulatedNode node) {

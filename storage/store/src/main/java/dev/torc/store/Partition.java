@@ -316,7 +316,7 @@ public final class Partition extends PartitionCounters {
             if (used != state) {
                 Index.setState(slot, value, used);
                 if (access == Access.READ) {
-                    keyspace.sharedUses().read(db, key);
+                    keyspace.sharedUses().read(number(), db, key);
                 }
             }
             if (keyspace.compression() != null) {

@@ -3,10 +3,11 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A read is reported only if it changes the key's eviction state, so a hot key costs about as much as a cold one.
  * Reports are hints: they bypass the journal, and a full batch takes no more. Each is a database and a length, as two
  * big-endian bytes each, and the key. A hash would not do, because each node has its own seed.
+ *
+ * <p>A read notes its key under the partition lock that it already holds. The links gather these notes, and skip a
+ * locked partition, because a long script must not delay heartbeats or acknowledgements.
  */
 public final class SharedUses {
     private static final int BATCH_BYTES = 64 << 10;
@@ -24,8 +28,14 @@ public final class SharedUses {
 
     private final Keyspace keyspace;
 
-    /** The peers whose batches have room. Reads cost nothing while there is none. */
-    private volatile List<Peer> collecting = List.of();
+    /** The peers that get reports. This object's monitor guards the set and their batches. */
+    private final Set<Peer> peers = new HashSet<>();
+
+    /** Each partition's reports, guarded by its lock; null until a peer asks for any. */
+    private volatile ByteBuffer @Nullable [] byPartition;
+
+    /** Rotates, so that full batches do not always leave out the same partitions. */
+    private int firstPartition;
 
     SharedUses(Keyspace keyspace) {
         this.keyspace = keyspace;
@@ -43,54 +53,71 @@ public final class SharedUses {
         return new Peer();
     }
 
-    void read(int db, Key key) {
-        report(db, key, null);
+    /** Notes a read of a key in a locked partition. */
+    void read(int partition, int db, Key key) {
+        if (byPartition instanceof ByteBuffer[] all
+                && key.length() <= KEY_BYTES_MAX
+                && all[partition].remaining() >= HEADER_BYTES + key.length()) {
+            ByteBuffer reports = all[partition].putChar((char) db).putChar((char) key.length());
+            Memory.copy(key.address(), reports.array(), reports.position(), key.length());
+            reports.position(reports.position() + key.length());
+        }
     }
 
-    private void report(int db, Key key, @Nullable Peer source) {
-        List<Peer> peers = collecting;
-        for (int i = 0; i < peers.size() && key.length() <= KEY_BYTES_MAX; i++) {
-            if (!peers.get(i).equals(source)) {
-                peers.get(i).add(db, key);
+    private synchronized byte[] takeFor(Peer peer) {
+        ByteBuffer[] all = byPartition;
+        if (all == null) {
+            all = new ByteBuffer[keyspace.partitions()];
+            int bytes = Math.max(BATCH_BYTES / all.length, HEADER_BYTES + KEY_BYTES_MAX);
+            Arrays.setAll(all, _ -> ByteBuffer.allocate(bytes));
+            byPartition = all;
+        }
+        peers.add(peer);
+        firstPartition = (firstPartition + 1) % all.length;
+        for (int i = 0; i < all.length; i++) {
+            Partition partition = keyspace.partition((firstPartition + i) % all.length);
+            if (partition.tryLock()) {
+                try {
+                    ByteBuffer reports = all[partition.number()];
+                    share(reports, null);
+                    reports.clear();
+                } finally {
+                    partition.unlock();
+                }
+            }
+        }
+        byte[] batch = peer.batch.toByteArray();
+        peer.batch.reset();
+        return batch;
+    }
+
+    /** Adds the reports before a buffer's position to the batches that have room for them. */
+    private synchronized void share(ByteBuffer reports, @Nullable Peer source) {
+        for (Peer peer : peers) {
+            if (!peer.equals(source) && peer.batch.size() + reports.position() <= BATCH_BYTES) {
+                peer.batch.write(reports.array(), 0, reports.position());
             }
         }
     }
 
-    private synchronized void collect(Peer peer, boolean isOn) {
-        if (isOn != collecting.contains(peer)) {
-            List<Peer> next = new ArrayList<>(collecting);
-            if (!next.remove(peer)) {
-                next.add(peer);
-            }
-            collecting = List.copyOf(next);
+    private synchronized void remove(Peer peer) {
+        if (peers.remove(peer) && peers.isEmpty()) {
+            byPartition = null;
         }
     }
 
     /** The exchange with one other node. */
     public final class Peer implements AutoCloseable {
-        private ByteBuffer batch = ByteBuffer.allocate(0);
+        private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
 
         private Peer() {}
 
-        private synchronized void add(int db, Key key) {
-            if (batch.remaining() < HEADER_BYTES + key.length()) {
-                collect(this, false);
-                return;
-            }
-            batch.putChar((char) db).putChar((char) key.length());
-            Memory.copy(key.address(), batch.array(), batch.position(), key.length());
-            batch.position(batch.position() + key.length());
-        }
-
         /** Returns the reports since the last call, and collects the next batch. */
-        public synchronized byte[] take() {
-            byte[] reports = Arrays.copyOf(batch.array(), batch.position());
-            batch = batch.capacity() == 0 ? ByteBuffer.allocate(BATCH_BYTES) : batch.clear();
-            collect(this, true);
-            return reports;
+        public byte[] take() {
+            return takeFor(this);
         }
 
-        /** Applies this node's reports up to the first malformed one, and passes them on. Locks as it goes. */
+        /** Applies this node's reports up to the first malformed one. Passes them on if there is none. */
         public void receive(long address, long length, long nowMs) {
             ByteBuffer reports = ByteBuffer.wrap(Memory.toArray(address, (int) Math.min(length, BATCH_BYTES)));
             Key key = new Key();
@@ -104,14 +131,16 @@ public final class SharedUses {
                 reports.position(reports.position() + keyBytes);
                 if (db < keyspace.databases()) {
                     touch(db, key, nowMs);
-                    report(db, key, this);
                 }
             }
+            share(reports, this);
         }
 
         private void touch(int db, Key key, long nowMs) {
             Partition partition = keyspace.partitionOf(key);
-            partition.lock();
+            if (!partition.tryLock()) {
+                return;
+            }
             try {
                 partition.touch(db, key, nowMs);
             } finally {
@@ -122,7 +151,7 @@ public final class SharedUses {
         /** Stops collecting until the next {@link #take}. */
         @Override
         public void close() {
-            collect(this, false);
+            remove(this);
         }
     }
 }

@@ -78,6 +78,7 @@ final class ReplicaSender implements AutoCloseable {
     private final long copyOf;
 
     private volatile long nextHeartbeatNs;
+    private long nextUsesNs = System.nanoTime();
     private long nextProgressNs;
     private long copiedKeys;
 
@@ -326,7 +327,7 @@ final class ReplicaSender implements AutoCloseable {
         boolean asked = askToAcknowledge || forDisk;
         if (asked || nowNs - nextHeartbeatNs >= 0 || busy && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
             askToAcknowledge = false;
-            sendUses();
+            sendUses(nowNs);
             heartbeat(feed.position(), asked, forDisk, nowNs, busy);
         }
         long committed = Math.min(feed.position(), connectedReplicas.committed());
@@ -339,9 +340,11 @@ final class ReplicaSender implements AutoCloseable {
     }
 
     /** Even an empty message is sent, because it asks for the replica's keys. */
-    private void sendUses() throws IOException {
+    private void sendUses(long nowNs) throws IOException {
         if (replica.formatLevel() >= FormatLevel.LOCAL_READS
+                && nowNs - nextUsesNs >= 0
                 && keyspace.sharedUses().areNeeded()) {
+            nextUsesNs = nowNs + BUSY_HEARTBEAT_NS / 2; // each confirmed write may ask for a heartbeat
             byte[] keys = uses.take();
             body.append(keys, 0, keys.length);
             sendUnacknowledged(MessageType.USES);

@@ -29,7 +29,7 @@ final class CommitFence {
     }
 
     boolean isNeeded() {
-        return reads.copy() != null || context.log.hasReadLeases();
+        return reads.unsettledCopy() != null || context.log.hasReadLeases();
     }
 
     /** Returns a future that completes on this loop when all changes that have begun by now are committed. */
@@ -57,9 +57,8 @@ final class CommitFence {
     }
 
     private BooleanSupplier commitOfAll() {
-        if (reads.copy() instanceof LeasedCopy copy) {
-            long end = copy.end();
-            return () -> copy.isCommitted(end);
+        if (reads.unsettledCopy() instanceof LeasedCopy copy) {
+            return copy.commitOfAll();
         }
         long end = context.log.endOfAll();
         return () -> context.server.replication().gate().isSafe(end);

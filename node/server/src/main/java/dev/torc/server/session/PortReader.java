@@ -5,6 +5,7 @@ import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.commands.feature.shield.PrimaryOnlyKeys;
+import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Output;
@@ -56,12 +57,14 @@ final class PortReader implements LocalReader, Connection {
 
     @Override
     public boolean actAs(String user, int database, boolean isResp3) {
-        if (database >= context.server.databases()) {
+        if (database >= context.server.databases() || Users.of(context.server).find(user) == null) {
             return false;
         }
         client.db(database);
         client.protocol(isResp3 ? 3 : 2);
-        return client.user().equals(user) || Users.of(context.server).become(client, user);
+        // Users.become would take a lock that all loops share, and this client counts toward no connection limit.
+        client.user(user.equals(User.DEFAULT) ? User.DEFAULT : user);
+        return true;
     }
 
     @Override

@@ -43,11 +43,7 @@ final class ClientRequest extends Request {
     /** Whether no replica may answer, although the request changes nothing. */
     boolean needsPrimary;
 
-    /** Whether any attempt went to a replica. */
-    boolean hasTriedReplica;
-
-    /** Whether later reads must follow the request to the primary while it is unanswered. */
-    boolean leadsReads;
+    ReadOrder.Place place = ReadOrder.Place.ANYWHERE;
 
     /** Whether the client had no unanswered request when this one came. */
     boolean isFirst;

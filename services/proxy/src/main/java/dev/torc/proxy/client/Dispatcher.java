@@ -90,10 +90,7 @@ final class Dispatcher {
         }
         words.turnTo(command, input);
         CommandSpec spec = commands.resolve(words);
-        if (client.queue().hasReadsAtReplicas()
-                && spec != null
-                && !spec.isReadonly()
-                && (spec.concernsKeys() || spec.name().equals("exec"))) {
+        if (spec != null && client.queue().order().couldOvertake(spec)) {
             client.waitForAll();
             return false;
         }
@@ -501,8 +498,8 @@ final class Dispatcher {
             }
         }
         request.replica = fromReplica ? node : null;
-        if (fromReplica) {
-            client.queue().sentToReplica(request);
+        if (!fromReplica && request.place == ReadOrder.Place.READ_AT_REPLICA) {
+            client.queue().order().move(request, ReadOrder.Place.READ_AT_PRIMARY);
         }
         int kind = request.isControl ? LinkKind.of(false, false, 0) : client.linkKind(fromReplica);
         if (request.reads != null) {

@@ -39,7 +39,7 @@ final class MemcachedDispatcher {
 
     /** Runs or forwards the request. Returns false if it must be repeated once the client's reason to wait has gone. */
     boolean dispatch(MemcachedClient client, Outcome outcome) {
-        if (client.queue().isOrderAtRisk()) {
+        if (client.queue().isOrderAtRisk() || client.queue().order().couldOvertake(request.isReading())) {
             client.waitForAll();
             return false;
         }

@@ -4,13 +4,16 @@ import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.client.ClientRequest.State;
+import dev.torc.proxy.client.ReadOrder.Place;
 import dev.torc.proxy.hotkeys.Freshness;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.PassingError;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
+import dev.torc.proxy.topology.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -46,6 +49,7 @@ final class RequestQueue {
     private final Client client;
     private final Bytes output;
     private final Freshness freshness = new Freshness();
+    private final ReadOrder order = new ReadOrder();
     private final LoadWait loadWait;
 
     private @Nullable ClientRequest head;
@@ -88,10 +92,6 @@ final class RequestQueue {
     /** The last message that waits behind a request, or null if none does. */
     private @Nullable ClientRequest lastMessage;
 
-    /** Numbers of unanswered requests that {@link ClientRequest#leadsReads}, and that have tried a replica. */
-    private int leadingReads;
-
-    private int atReplicas;
     private int toRepeat;
     private boolean pausing;
     private boolean muted;
@@ -121,19 +121,8 @@ final class RequestQueue {
         return writes > 0;
     }
 
-    /** Whether a read at a replica could overtake one of the client's writes. */
-    boolean hasWritesAhead() {
-        return leadingReads > 0;
-    }
-
-    /** Whether a write could overtake one of the client's reads. */
-    boolean hasReadsAtReplicas() {
-        return atReplicas > 0;
-    }
-
-    void sentToReplica(ClientRequest request) {
-        atReplicas += request.hasTriedReplica ? 0 : 1;
-        request.hasTriedReplica = true;
+    ReadOrder order() {
+        return order;
     }
 
     Freshness freshness() {
@@ -209,8 +198,7 @@ final class RequestQueue {
         writes += mayWrite(request) ? 1 : 0;
         if (!request.readOnly && request.group != ClientRequest.ANY_GROUP) {
             loadWait.writes();
-            request.leadsReads = true;
-            leadingReads++;
+            order.move(request, Place.WRITE);
         }
         if (request.demandsFreshness) {
             freshness.asked();
@@ -326,9 +314,16 @@ final class RequestQueue {
         }
         if (request.replica != null && error != null && error.asking() && wantsRepeat(request)) {
             // With local-reads, a healthy replica leaves single reads to its primary.
-            request.needsPrimary = true;
-            request.redirect = error.elsewhere();
-            repeat(request, error.forClient());
+            repeatAtPrimary(request, error.elsewhere(), error.forClient());
+            return;
+        }
+        if (toRepeat > 0
+                && !isError
+                && request.place == Place.READ_AT_REPLICA
+                && wantsRepeat(request)
+                && placement.shard(request.group) instanceof Shard shard) {
+            // This reply may be older than the one that an earlier read is about to get.
+            repeatAtPrimary(request, shard.primary(), "ERR not executed: an earlier request could not be retried");
             return;
         }
         if (isError) {
@@ -371,6 +366,13 @@ final class RequestQueue {
         }
         finish(request, address, length);
         goOn();
+    }
+
+    private void repeatAtPrimary(ClientRequest request, @Nullable NodeAddress primary, String problem) {
+        request.needsPrimary = true;
+        request.redirect = primary;
+        order.move(request, Place.READ_AT_PRIMARY);
+        repeat(request, problem);
     }
 
     /** Sends a read again for the next step of a {@link LoadWait}. */
@@ -526,8 +528,7 @@ final class RequestQueue {
             underWay--;
         }
         request.state = State.DONE;
-        leadingReads -= request.leadsReads ? 1 : 0;
-        atReplicas -= request.hasTriedReplica ? 1 : 0;
+        order.move(request, Place.ANYWHERE);
         loadWait.answered(request, address, length);
         request.release();
         if (request.written != null && mayWrite(request)) {

@@ -23,9 +23,17 @@ import org.jspecify.annotations.Nullable;
 final class SessionClient extends Client implements SessionCarrier {
     private static final long KEEP_ALIVE_NS = 250_000_000;
 
+    /** So many reads in a row suggest that no write follows, which a wait for the session would delay. */
+    private static final int DRAIN_AFTER_READS = 16;
+
+    /** Bounds what such waits cost a long pipeline whose reads need the primary anyway. */
+    private static final long DRAIN_INTERVAL_NS = 20_000_000;
+
     private final SessionRoutes routes;
     private final LocalReader.Sink sink = this::relay;
     private long keptAliveNs;
+    private long nextDrainNs;
+    private int orderedReads;
     private @Nullable MovingSession session;
     private boolean waitsForSession;
 
@@ -41,6 +49,7 @@ final class SessionClient extends Client implements SessionCarrier {
         super(loop, connection, id);
         routes = loop.sessions();
         keptAliveNs = loop.nowNs();
+        nextDrainNs = loop.nowNs();
     }
 
     Opening opening(long id) {
@@ -89,13 +98,30 @@ final class SessionClient extends Client implements SessionCarrier {
             waitForPause();
             return false;
         }
-        if (spec != null
-                && spec.isReadonly()
-                && routes.reader() instanceof LocalReader reader
-                && readsLocally(reader, spec, words)) {
+        if (spec == null || !spec.isReadonly() || !(routes.reader() instanceof LocalReader reader)) {
+            orderedReads = 0;
+        } else if (mustDrain()) {
+            return false;
+        } else if (readsLocally(reader, spec, words)) {
             return true;
         }
         return name.equals("reset") ? !mustWaitForSession() && reset(words) : forward(words);
+    }
+
+    /**
+     * Whether a read waits until the forwarded requests are answered. Otherwise, after one forwarded request, each read
+     * of a connection that is never idle would follow its predecessor to the primary.
+     */
+    private boolean mustDrain() {
+        if (orderedReads < DRAIN_AFTER_READS || loop().nowNs() - nextDrainNs < 0) {
+            return false;
+        }
+        if (!session().is(Modes.ANY) && mustWaitForSession()) {
+            return true;
+        }
+        orderedReads = 0;
+        nextDrainNs = loop().nowNs() + DRAIN_INTERVAL_NS;
+        return false;
     }
 
     /** Only a client without unanswered requests and without state at the primary can be answered elsewhere. */
@@ -104,6 +130,7 @@ final class SessionClient extends Client implements SessionCarrier {
         if (!own.isIdle() || !own.wantsOutput()) {
             if (!own.pending().isFull()) { // or else the request comes again
                 reader.skip(Outcome.ORDERED);
+                orderedReads++;
             }
             return false;
         }

@@ -29,7 +29,7 @@
  *   uses    loop connection requests transactions pubsub tracking local
  *
  * requests: keeps a client's replies in order, and sends a request again where that is safe
- *   shared  RequestQueue ClientRequest BlockingCommand AcknowledgedWrites LoadWait
+ *   shared  RequestQueue ClientRequest BlockingCommand AcknowledgedWrites LoadWait ReadOrder
  *   uses    loop connection routing transactions statistics
  *
  * transactions: MULTI, EXEC and WATCH

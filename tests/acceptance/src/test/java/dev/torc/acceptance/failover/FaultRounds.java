@@ -4,6 +4,7 @@ import dev.torc.acceptance.history.Linearizability;
 import dev.torc.acceptance.history.Linearizability.Verdict;
 import dev.torc.acceptance.history.LossBound;
 import dev.torc.acceptance.history.Operation;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Lets faults happen to a cluster whose clients go on, and checks after each round what they saw. It counts; what is
@@ -25,6 +27,7 @@ final class FaultRounds implements AutoCloseable {
     private static final long LOSS_NS = TimeUnit.MILLISECONDS.toNanos(1_000);
     private static final int CHANGES = 12;
     private static final int STEPS = 2_000_000;
+    private static final Pattern LOCAL_READS = Pattern.compile("\ntorc_local_reads_served_total (\\d+)");
 
     private final boolean isStrict;
     private final Random random;
@@ -71,6 +74,7 @@ final class FaultRounds implements AutoCloseable {
         try (Histories histories = new Histories(cluster, "r" + rounds + (isStrict ? "s" : "a"), random);
                 LargeWrites large = new LargeWrites(cluster, rounds)) {
             histories.awaitSuccess();
+            awaitLocalReads();
             List<Fault.Scene> scenes = new ArrayList<>();
             for (Fault _ : faults) {
                 scenes.add(new Fault.Scene(cluster, random));
@@ -80,7 +84,7 @@ final class FaultRounds implements AutoCloseable {
                 long startNs = System.nanoTime();
                 try {
                     repairs.add(faults.get(i).begin(scenes.get(i)));
-                } catch (java.io.IOException | IllegalArgumentException e) {
+                } catch (IOException | IllegalArgumentException e) {
                     story.add("(not possible: " + e.getMessage() + ")");
                 }
                 int ms = random.nextInt(LONGEST_MS / faults.size());
@@ -99,6 +103,26 @@ final class FaultRounds implements AutoCloseable {
             check(histories.operations(), story);
             System.out.println("    errors " + histories.errors());
         }
+    }
+
+    /** Fails unless replicas serve reads, so that each round's faults meet valid leases. */
+    private void awaitLocalReads() throws IOException {
+        if (cluster.hasLocalReads()) {
+            long before = localReads();
+            TestCluster.await("replicas serve reads").until(() -> localReads() > before);
+        }
+    }
+
+    private long localReads() throws IOException {
+        long sum = 0;
+        for (int node = 0; node < cluster.clientPorts().size(); node++) {
+            sum += LOCAL_READS
+                    .matcher(cluster.metrics(node))
+                    .results()
+                    .mapToLong(match -> Long.parseLong(match.group(1)))
+                    .sum();
+        }
+        return sum;
     }
 
     private void check(Map<String, List<Operation>> histories, List<String> story) {

@@ -6,12 +6,20 @@ import static dev.torc.acceptance.sessions.SessionsTest.read;
 import static dev.torc.acceptance.sessions.SessionsTest.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import dev.torc.server.session.HeldReplies;
+import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -104,20 +112,135 @@ class LocalReadsTest {
         } else {
             say(observer, observing);
         }
-        cluster.primary().network().pause();
-        try {
-            post(primary, "SET job new; LPUSH queue 1; PUBLISH news 1");
+        assertReplicaIsNotStaleAfter(() -> {
             if (observing.startsWith("GET")) {
                 await().until(() -> say(observer, observing).endsWith("new"));
             } else {
                 assertThat(read(observer, 1)).startsWith("*");
             }
+        });
+    }
+
+    /** Cuts the replica off, writes, and reads there as soon as a client has observed the write. */
+    private void assertReplicaIsNotStaleAfter(Runnable observation) throws IOException {
+        cluster.primary().network().pause();
+        try {
+            post(primary, "SET job new; LPUSH queue 1; PUBLISH news 1");
+            observation.run();
             assertFreshOrRedirected("job", "new");
             assertThat(read(primary, 3)).startsWith("+OK :1");
         } finally {
             cluster.primary().network().resume();
         }
         cluster.failOver(); // a new primary does not bar the replica for flapping
+    }
+
+    @Test
+    void aTrackingMessageWaitsForTheLeaseHolders() throws IOException {
+        RespConnection tracker = connect(cluster.primary().node().port());
+        say(tracker, "SET job old; DEL queue; HELLO 3; CLIENT TRACKING ON; GET job");
+
+        assertReplicaIsNotStaleAfter(() -> assertThat(read(tracker, 1)).contains("invalidate"));
+    }
+
+    @Test
+    void aFailedWatchWaitsForTheLeaseHolders() throws IOException {
+        RespConnection watcher = connect(cluster.primary().node().port());
+        say(watcher, "SET job old; DEL queue; WATCH job");
+
+        assertReplicaIsNotStaleAfter(() -> {
+            await().until(() -> HeldReplies.areAny(stateOf(cluster.primary())) || count("read_lease_held") == 0);
+            assertThat(say(watcher, "MULTI; EXEC")).isEqualTo("+OK *-1");
+        });
+    }
+
+    private static ServerState stateOf(SessionCluster.Machine machine) {
+        return machine.node().server().state();
+    }
+
+    /** Without the replica's acknowledgement, the write commits only when the lease has expired. */
+    @Test
+    void aReplicaHoldsItsNotificationsUntilTheCommit() throws IOException {
+        RespConnection subscriber = connect(cluster.replica().node().port());
+        say(subscriber, "SUBSCRIBE __keyspace@0__:fenced");
+        CompletableFuture<Boolean> repaired = new CompletableFuture<>();
+        cluster.primary().network().changeRequests(request -> repaired.join() ? request : "");
+        try {
+            post(primary, "SET fenced 1");
+            assertThat(read(subscriber, 1)).contains("fenced");
+            assertThat(count("read_lease_held")).isZero();
+        } finally {
+            repaired.complete(true);
+        }
+        cluster.failOver();
+    }
+
+    @Test
+    void whileAnyNodeIsOlderAllReadsGoToThePrimary() {
+        OlderServers older = OlderServers.of(stateOf(cluster.primary()));
+        int level = FormatLevel.LOCAL_READS - 1;
+        primary.expect("SET", "o", "1");
+        try {
+            await().until(() -> {
+                older.nodes(new FormatLimit(level, "an older node"), level); // each new topology resets it
+                return replica.call("GET", "o").text().startsWith("ASK ") && count("read_lease_held") == 0;
+            });
+            assertThat(port.call("GET", "o").text()).isEqualTo("1");
+        } finally {
+            older.nodes(FormatLimit.NONE, FormatLevel.CURRENT);
+        }
+        awaitLocalRead("o", "1");
+    }
+
+    @Test
+    void aShieldedMissGoesToThePrimaryAndAHitStaysLocal() {
+        primary.expect("SET", "row:hit", "1");
+        primary.expect("SHIELD", "ADD", "row:*");
+        awaitLocalRead("row:hit", "1");
+
+        await().until(() -> {
+            assertThat(port.call("GET", "row:" + System.nanoTime()).kind()).isEqualTo(RespReply.NULL_BULK);
+            return count("local_reads_shielded") > 0;
+        });
+        assertThat(say(primary, "INFO shield")).containsPattern("shield_loads:[1-9]");
+        primary.expect("SHIELD", "REMOVE", "row:*");
+    }
+
+    @Test
+    void aTrackingClientOfThePortHearsOfTheKeysThatItRead() {
+        say(port, "SET tracked 1; HELLO 3; CLIENT TRACKING ON");
+        port.expect("GET", "tracked");
+        primary.expect("SET", "tracked", "2");
+
+        assertThat(read(port, 1)).contains("invalidate").endsWith("tracked");
+    }
+
+    @Test
+    void aClientThatReadsOnlyLocallyIsNotIdleAndCanBeKilled() {
+        say(port, "CONFIG SET timeout 3600; SET i 1");
+        String id = port.expect("CLIENT", "ID").text();
+        await().until(() -> !say(primary, "CLIENT LIST ID " + id).contains(" idle=0 "));
+        await().until(() -> {
+            awaitLocalRead("i", "1");
+            return say(primary, "CLIENT LIST ID " + id).contains(" idle=0 ");
+        });
+
+        assertThat(say(primary, "CLIENT KILL ID " + id)).isEqualTo(":1");
+        assertThat(port.read().kind()).isEqualTo(RespReply.CLOSED);
+    }
+
+    @Test
+    void aLongPipelineReturnsToTheReplicaAfterAWrite() {
+        List<List<String>> pipeline = new ArrayList<>(List.of(List.of("INCR", "first")));
+        pipeline.addAll(Collections.nCopies(200, List.of("GET", "long")));
+        port.expect("SET", "long", "1");
+
+        await().until(() -> {
+            long before = count("local_reads_served");
+            assertThat(port.callAll(pipeline).stream().skip(1).map(RespReply::text))
+                    .containsOnly("1");
+            return count("local_reads_served") - before > 150;
+        });
     }
 
     @Test
@@ -156,5 +279,10 @@ class LocalReadsTest {
         primary.expect("ACL", "SETUSER", "reader", "resetkeys");
 
         assertThat(port.call("GET", "a").text()).startsWith("NOPERM");
+
+        primary.expect("ACL", "SETUSER", "reader", "allkeys");
+        awaitLocalRead("a", "one");
+        primary.expect("ACL", "DELUSER", "reader");
+        assertThat(port.call("GET", "a").text()).isNotEqualTo("one");
     }
 }

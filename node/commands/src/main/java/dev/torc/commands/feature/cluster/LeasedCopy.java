@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.cluster;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,12 +57,14 @@ public final class LeasedCopy {
         primaryTime = new PrimaryTime(wallMs, afterNs);
     }
 
-    /** Returns the position behind all marked changes. */
-    public long end() {
-        return end;
+    /** Returns a test of whether all changes that are marked by now are committed. */
+    public BooleanSupplier commitOfAll() {
+        // While frames are applied in parallel, the first end that becomes known covers them.
+        AtomicLong needed = new AtomicLong(end);
+        return () -> isCommitted(needed.accumulateAndGet(end, Math::min));
     }
 
-    public boolean isCommitted(long position) {
+    boolean isCommitted(long position) {
         return position <= committed;
     }
 

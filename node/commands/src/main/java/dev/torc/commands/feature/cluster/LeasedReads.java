@@ -17,6 +17,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.hashing.Key;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,8 +153,10 @@ public final class LeasedReads {
     /** Returns false if the command is postponed. */
     private boolean awaitCommit(LeasedCopy copy, int attempt) {
         long position = neededPosition;
+        BooleanSupplier isCommitted =
+                position == Long.MAX_VALUE ? copy.commitOfAll() : () -> copy.isCommitted(position);
         Wait<Integer> wait = Wait.begin(call.client(), this, attempt).timeout(WAIT_MS, server::nanoTime);
-        return reads.waiting().await(wait, () -> copy.isCommitted(position));
+        return reads.waiting().await(wait, isCommitted);
     }
 
     /** ASK redirects this request alone, whereas MOVED makes clients reload the topology. */

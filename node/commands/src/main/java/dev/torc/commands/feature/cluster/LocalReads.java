@@ -3,6 +3,7 @@ package dev.torc.commands.feature.cluster;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
@@ -64,8 +65,12 @@ public final class LocalReads {
     private final Map<Outcome, LongAdder> counts = new EnumMap<>(Outcome.class);
     private final List<Runnable> commitListeners = new CopyOnWriteArrayList<>();
     private final WaitList waiting = new WaitList();
-    private volatile boolean isAnnounced;
     private volatile @Nullable LeasedCopy copy;
+
+    /** Like {@link #copy}, but kept after its link has ended. */
+    private volatile @Nullable LeasedCopy announced;
+
+    private volatile long linkEndedNs;
 
     private LocalReads(ServerState server) {
         this.server = server;
@@ -93,7 +98,7 @@ public final class LocalReads {
 
     /** Whether this node, as a replica, needs a lease for reads. Its own setting or its primary's is enough. */
     public boolean isOn() {
-        return isAnnounced || setting.isOn();
+        return announced != null || setting.isOn();
     }
 
     /** Whether this node, as a primary, should grant leases. An older successor would not outwait them. */
@@ -103,13 +108,24 @@ public final class LocalReads {
 
     /** Begins to track a link on which the primary announces leases; null if it does not, or this node leads. */
     public void track(@Nullable LeasedCopy next) {
-        isAnnounced = next != null;
+        announced = next;
         copy = next;
     }
 
     /** Gives up the lease. This must precede any other link, because a new primary takes that link as proof. */
     public void linkEnded() {
-        copy = null;
+        if (copy != null) {
+            linkEndedNs = server.nanoTime();
+            copy = null;
+        }
+    }
+
+    /** Returns the copy with changes that another lease holder may lack, even if its link has just ended. */
+    public @Nullable LeasedCopy unsettledCopy() {
+        LeasedCopy last = announced;
+        return last != null && (copy != null || server.nanoTime() - linkEndedNs < ReplyGate.READ_LEASE_WAIT_NS)
+                ? last
+                : null;
     }
 
     public @Nullable LeasedCopy copy() {
