@@ -10,8 +10,8 @@ class ServerError(Exception):
 class Connection:
     """One connection that sends a command and waits for its reply. As a context manager it closes itself."""
 
-    def __init__(self, port, timeout_s=60, tls=None):
-        self.socket = socket.create_connection(("127.0.0.1", port), timeout_s)
+    def __init__(self, port, timeout_s=60, tls=None, host="127.0.0.1"):
+        self.socket = socket.create_connection((host, port), timeout_s)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if tls:
             self.socket = tls.wrap_socket(self.socket, server_hostname="localhost")

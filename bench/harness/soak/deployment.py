@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import random
-import re
 import signal
 import subprocess
 import time
@@ -13,89 +12,37 @@ from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
-from ..machines import memory_mb, until, with_children
+from ..machines import memory_mb, with_children
 from ..report import say
+from ..sandbox import HOSTS, Cluster, create_hosts, sh
 from .ledger import Fault, Ledger
 
-HOSTS = ("10.77.0.2", "10.77.0.3", "10.77.0.4")
 LONG_LIVED = HOSTS[-1]
 OUTAGE_S = 30
 SAMPLE_S = 5
 
 
-def _sh(script: str) -> None:
-    subprocess.run(["sh", "-ec", script], check=True)
-
-
-def _create_hosts() -> None:
-    if os.getpid() != 1 or len(Path("/proc/net/route").read_text().splitlines()) > 1:
-        raise SystemExit("the hosts can be created only inside the sandbox")
-    _sh("mount -t tmpfs none /run; ip link set lo up; ip link add bridge0 up type bridge")
-    _sh("ip address add 10.77.0.1/24 dev bridge0; nft add table bridge soak")
-    # Only traffic between hosts is forwarded, so clients still reach an isolated machine.
-    _sh("nft add chain bridge soak cuts '{ type filter hook forward priority 0; }'")
-    for number, host in enumerate(HOSTS):
-        _sh(f"ip netns add {host}; ip link add to{number} type veth peer name eth0 netns {host}")
-        _sh(f"ip link set to{number} master bridge0 up")
-        for words in ("link set lo up", f"address add {host}/24 dev eth0", "link set eth0 up"):
-            _sh(f"nsenter --net=/run/netns/{host} ip {words}")
-
-
-class Deployment:
-    """A running cluster. Its processes end with the sandbox."""
-
+class Deployment(Cluster):
     def __init__(self, home: Path, launcher: Path, megabytes: int, ledger: Ledger) -> None:
-        self.home, self.ledger = home, ledger
-        self.launchers = dict.fromkeys(HOSTS, launcher)
-        self.processes: dict[str, subprocess.Popen] = {}
+        self.ledger = ledger
         self.certificate = home / "cert"
-        _create_hosts()
+        create_hosts()
         words = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=soak -keyout key -out cert -addext".split()
         names = "subjectAltName=" + ",".join(f"IP:{host}" for host in HOSTS)
         subprocess.run([*words, names], cwd=home, check=True, capture_output=True)
-        (home / "secret").write_text(os.urandom(32).hex())
-        for host in HOSTS:
-            (home / f"{host}.options").write_text(
-                f"--peers {','.join(HOSTS)} --secret-file '{home}/secret' --dir '{home / host}' --memory 2gb\n"
-                f"--tls-cert '{home}/cert' --tls-key '{home}/key' --tls-ca '{home}/cert' --node 'shield row:*'\n"
-                # Jobs have no TTL, so they are never evicted.
-                f"--node 'maxmemory {megabytes}mb' --node 'maxmemory-policy volatile-lfu'\n"
-            )
-            self._start(host)
-        self._await_ok()
-        self.password = (home / HOSTS[0] / "password").read_text().strip()
-
-    def _command(self, host: str, *words: str) -> list[str]:
-        environment = ["env", "TORC_NO_BUILD=1", "TORC_CORES=1", f"TORC_CONFIG={self.home}/{host}.options"]
-        return ["nsenter", f"--net=/run/netns/{host}", *environment, str(self.launchers[host]), *words]
-
-    def _start(self, host: str) -> None:
-        with open(self.home / f"{host}.log", "a") as log:
-            command = self._command(host, "up")
-            self.processes[host] = subprocess.Popen(command, stdout=log, stderr=log, start_new_session=True)
-
-    def _await_ok(self) -> None:
-        """Waits until any machine may fail, and notes the primary."""
-
-        def primary() -> re.Match | None:
-            for host, process in self.processes.items():
-                if process.poll() is not None:
-                    raise SystemExit(f"torc up has exited; see {self.home}/{host}.log")
-            status = subprocess.run(self._command(HOSTS[0], "cluster", "status"), capture_output=True, text=True)
-            (self.home / "status").write_text(status.stdout + status.stderr)
-            return re.search(r"(?m)^\W*shard-1\W+ok\b.*?(10\.77\.0\.\d)", status.stdout)
-
-        self.primary = until(f"an ok in {self.home}/status", primary, 5)[1]
-
-    def configure(self, setting: str) -> None:
-        command = self._command(HOSTS[0], "cluster", "config", "set", *setting.split(maxsplit=1))
-        subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+        super().__init__(
+            home,
+            launcher,
+            f"--tls-cert '{home}/cert' --tls-key '{home}/key' --tls-ca '{home}/cert' --node 'shield row:*'\n"
+            # Jobs have no TTL, so they are never evicted.
+            f"--node 'maxmemory {megabytes}mb' --node 'maxmemory-policy volatile-lfu'\n",
+        )
 
     def upgrade(self, launcher: Path) -> None:
         for host in HOSTS:
             self.launchers[host] = launcher
             self._restart(host, "upgrade")
-            self._await_ok()
+            self.await_ok()
 
     def faults(self, dice: random.Random) -> Iterator[Callable[[], None]]:
         """Yields faults without end. Each group of four has every kind."""
@@ -108,7 +55,7 @@ class Deployment:
 
     def _inject(self, kind: Callable[[str], None], host: str) -> None:
         kind(host)
-        self._await_ok()
+        self.await_ok()
 
     @contextmanager
     def _fault(self, kind: str, host: str, is_planned: bool = False) -> Iterator[None]:
@@ -143,8 +90,8 @@ class Deployment:
 
     def _isolate(self, host: str) -> None:
         with self._fault("isolate", host):
-            _sh(";".join(f"nft add rule bridge soak cuts ip {end} {host} drop" for end in ("saddr", "daddr")))
-        _sh("nft flush chain bridge soak cuts")
+            sh(";".join(f"nft add rule bridge soak cuts ip {end} {host} drop" for end in ("saddr", "daddr")))
+        sh("nft flush chain bridge soak cuts")
 
     def rest_until(self, end: float) -> None:
         """Samples the machines' resources until then, and at least once."""
