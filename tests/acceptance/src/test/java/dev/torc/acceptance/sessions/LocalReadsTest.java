@@ -160,14 +160,14 @@ class LocalReadsTest {
 
     /** Without the replica's acknowledgement, the write commits only when the lease has expired. */
     @Test
-    void aReplicaHoldsItsNotificationsUntilTheCommit() throws IOException {
-        RespConnection subscriber = connect(cluster.replica().node().port());
-        say(subscriber, "SUBSCRIBE __keyspace@0__:fenced");
+    void aReplicaHoldsItsTrackingMessagesUntilTheCommit() throws IOException {
+        RespConnection tracker = connect(cluster.replica().node().port());
+        say(tracker, "HELLO 3; CLIENT TRACKING ON BCAST PREFIX fenced");
         CompletableFuture<Boolean> repaired = new CompletableFuture<>();
         cluster.primary().network().changeRequests(request -> repaired.join() ? request : "");
         try {
             post(primary, "SET fenced 1");
-            assertThat(read(subscriber, 1)).contains("fenced");
+            assertThat(read(tracker, 1)).contains("fenced");
             assertThat(count("read_lease_held")).isZero();
         } finally {
             repaired.complete(true);
