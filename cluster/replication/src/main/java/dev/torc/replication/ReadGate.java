@@ -3,6 +3,7 @@ package dev.torc.replication;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.links.Heartbeat;
 import dev.torc.links.MetadataVersion;
@@ -178,7 +179,10 @@ final class ReadGate {
     Heartbeat.Reads watermarkFor(String process, long replicasNs) {
         long leaseNs = Heartbeat.Reads.NO_LEASES;
         if (readLeases instanceof Map<String, Long> granted) {
-            leaseNs = granted.get(process) instanceof Long expiryNs ? Math.max(0, expiryNs - server.nanoTime()) : 0;
+            leaseNs = granted.get(process) instanceof Long expiryNs
+                            && !LocalReads.of(server).isSuspended()
+                    ? Math.max(0, expiryNs - server.nanoTime())
+                    : 0;
         }
         Cluster cluster = server.cluster();
         boolean givesWatermark =

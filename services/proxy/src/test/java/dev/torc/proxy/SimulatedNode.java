@@ -72,12 +72,20 @@ final class SimulatedNode {
         unread.clear();
     }
 
+    void refuseNewConnections() {
+        down = true;
+    }
+
     void copy(Copy now) {
         copy = now;
     }
 
     /** Turns on {@code local-reads}, with one key whose reads are left to the primary. */
     void localReads(String except) {
+        if (!hasLocalReads) {
+            readOnly.forEach(SimulatedLoop.Socket::end);
+            unread.keySet().removeAll(readOnly);
+        }
         hasLocalReads = true;
         uncommittedKey = except;
     }
@@ -153,10 +161,7 @@ final class SimulatedNode {
             return "+PONG\r\n";
         }
         if (command.equals("CLIENT")) {
-            return "+OK\r\n";
-        }
-        if (command.equals("INFO")) {
-            return bulk(hasLocalReads ? "read_lease_held:1" : "role:slave");
+            return hasLocalReads && readOnly.contains(socket) ? "+OK local-reads\r\n" : "+OK\r\n";
         }
         if (command.equals("READONLY")) {
             readOnly.add(socket);
@@ -175,7 +180,7 @@ final class SimulatedNode {
             return (asks ? "-ASK " : "-MOVED ") + slot + " 127.0.0.1:" + (owner + 1) + "\r\n";
         }
         return switch (command) {
-            case "GET" -> bulk("of " + words.get(1));
+            case "GET", "HSCAN", "PUBLISH" -> bulk("of " + words.get(1));
             case "MGET" -> {
                 StringBuilder values = new StringBuilder("*" + (words.size() - 1) + "\r\n");
                 words.stream().skip(1).forEach(key -> values.append(bulk("of " + key)));

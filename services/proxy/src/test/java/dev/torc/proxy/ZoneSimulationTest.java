@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A proxy with the default times reads at the replica in its zone, while nodes have faults. Time is simulated. */
 class ZoneSimulationTest {
@@ -121,7 +122,7 @@ class ZoneSimulationTest {
     void aWriteWaitsForAnEarlierReadAtTheReplica() {
         readFor(500);
         replica.localReads("other");
-        readFor(1_000);
+        readFor(2_000);
         assertThatTheReplicaGetsAllReads();
         client.send("GET k\r\nSET k v\r\n".getBytes(ISO_8859_1));
         stepOnly(primary);
@@ -135,6 +136,9 @@ class ZoneSimulationTest {
     @Test
     void withoutLocalReadsAPipelineUsesBothNodesAtOnce() {
         assertThatTheReplicaGetsAllReads();
+        for (long endNs = loop.turnStartNs() + 2_000 * MS; loop.turnStartNs() < endNs; ) {
+            loop.step(); // the proxy must not forget the setting while it is idle
+        }
         client.send("GET k\r\nSET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
         stepOnly(primary);
 
@@ -158,6 +162,51 @@ class ZoneSimulationTest {
         assertThat(primary.reads()).isEqualTo(2);
         assertThat(new String(client.take(), ISO_8859_1))
                 .isEqualTo("$7\r\nof flag\r\n$7\r\nof data\r\n$7\r\nof late\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HSCAN k 0", "PUBLISH news 1"})
+    void aCommandForThePrimaryWaitsForAnEarlierReadAtTheReplica(String command) {
+        replica.localReads("other");
+        assertThatTheReplicaGetsAllReads();
+        client.send(("GET k\r\n" + command + "\r\n").getBytes(ISO_8859_1));
+        stepOnly(primary);
+        assertThat(primary.reads()).isZero();
+
+        stepOnly(replica);
+        stepOnly(primary);
+        assertThat(primary.reads()).isOne();
+    }
+
+    @Test
+    void aReadFollowsACursorToThePrimary() {
+        replica.localReads("other");
+        assertThatTheReplicaGetsAllReads();
+        client.send("HSCAN k 0\r\nGET k\r\n".getBytes(ISO_8859_1));
+        stepOnly(primary);
+
+        assertThat(primary.reads()).isEqualTo(2);
+    }
+
+    @Test
+    void aReadDoesNotOvertakeOneAtAReplicaThatAnotherClientFoundFailing() {
+        replica.localReads("other");
+        assertThatTheReplicaGetsAllReads();
+        client.send("GET k\r\n".getBytes(ISO_8859_1));
+        stepOnly(primary);
+        replica.refuseNewConnections();
+        loop.accept("other", socket -> proxy.open(socket, false))
+                .send("CLIENT NO-TOUCH ON\r\nGET k\r\n".getBytes(ISO_8859_1));
+        while (primary.reads() == 0) {
+            stepOnly(primary);
+        }
+        client.send("GET k\r\n".getBytes(ISO_8859_1));
+        stepOnly(primary);
+        assertThat(primary.reads()).isOne();
+
+        stepOnly(replica);
+        stepOnly(primary);
+        assertThat(primary.reads()).isEqualTo(2);
     }
 
     private void stepOnly(SimulatedNode node) {

@@ -3,6 +3,7 @@ package dev.torc.replication.replica;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.cluster.LeasedCopy;
 import dev.torc.commands.feature.cluster.LocalReads;
+import dev.torc.commands.feature.server.info.ReplicaStats;
 import dev.torc.journal.Effects;
 import dev.torc.links.Heartbeat;
 import dev.torc.store.Change;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a replica's {@link LeasedCopy} up to date with its link. Only the link's thread uses it. */
 final class LeaseTracker implements AutoCloseable {
+    private final ServerState server;
     private final LocalReads reads;
     private final Hasher hasher;
     private final Effects effects = new Effects();
@@ -20,7 +22,10 @@ final class LeaseTracker implements AutoCloseable {
     /** Null unless this connection's primary announces read leases. */
     private @Nullable LeasedCopy copy;
 
+    private ReplicaStats.@Nullable Reporter stats;
+
     LeaseTracker(ServerState server) {
+        this.server = server;
         this.reads = LocalReads.of(server);
         this.hasher = server.keyspace().hasher();
     }
@@ -30,10 +35,22 @@ final class LeaseTracker implements AutoCloseable {
             copy = null;
         } else if (copy == null) {
             copy = new LeasedCopy(applied, beat.wallMs(), nowNs);
+            stats = new ReplicaStats.Reporter(server);
         } else if (told.watermarkNs() != Heartbeat.Reads.NO_TIME) {
             copy.primaryTime(beat.wallMs(), told.watermarkNs());
         }
         reads.track(copy);
+    }
+
+    void reached(ReplicaWatermarks.@Nullable Watermark watermark) {
+        if (watermark != null) {
+            reads.watermark(watermark.asOfNs());
+        }
+    }
+
+    /** Returns the statistics that are due to the primary; empty if there are none. */
+    String takeStats(long nowNs) {
+        return copy == null || stats == null ? "" : stats.take(nowNs);
     }
 
     void commit(long position) {

@@ -493,6 +493,7 @@ public final class PrimaryLink {
         heardNs = server.nanoTime();
         if (!data.isPartial()) {
             watermarks.applied(applied());
+            leases.reached(watermarks.newest());
         }
         onApplied.run();
         if (messages.asksForDisk()) {
@@ -513,10 +514,12 @@ public final class PrimaryLink {
     private void exchangeUses(Inbox message) throws IOException {
         uses.receive(message.body(), message.length(), server.wallMs());
         String keys = new String(uses.take(), StandardCharsets.ISO_8859_1);
-        synchronized (this) {
-            if (out != null && !keys.isEmpty()) {
-                out.write(Login.command(List.of("REPLCONF", "USED", keys)));
-            }
+        report("USED", keys);
+    }
+
+    private synchronized void report(String option, String value) throws IOException {
+        if (out != null && !value.isEmpty()) {
+            out.write(Login.command(List.of("REPLCONF", option, value)));
         }
     }
 
@@ -525,7 +528,7 @@ public final class PrimaryLink {
                 && server.settings().persistence.appendFsync.choice().equals("always");
     }
 
-    private void heartbeat(Heartbeat beat) {
+    private void heartbeat(Heartbeat beat) throws IOException {
         long nowNs = server.nanoTime();
         lag.heartbeat(beat, applied(), !data.isPartial());
         leases.heartbeat(beat, applied(), nowNs);
@@ -535,6 +538,7 @@ public final class PrimaryLink {
         if (reads != null && reads.asksForPromise() && promises.give(nowNs)) {
             promisedNs = beat.sentNs();
         }
+        report("SERVED", leases.takeStats(nowNs));
     }
 
     private void begin(Start start) throws IOException, PositionGoneException {

@@ -12,6 +12,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.cluster.KeyspaceReads;
 import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.memory.CheckedMode;
@@ -40,6 +41,7 @@ final class SlotCheck implements AdmissionCheck {
     private final CommandRegistry registry;
     private final WholeDatabases whole;
     private final HandOverNotices handOvers;
+    private final KeyspaceReads keyspaceReads;
 
     /** The topology in which the running script or transaction was admitted. */
     private @Nullable ClusterView admittedIn;
@@ -54,6 +56,7 @@ final class SlotCheck implements AdmissionCheck {
         this.settings = call.server().settings().cluster;
         this.registry = call.server().commands();
         this.whole = call.keyspace().whole();
+        this.keyspaceReads = KeyspaceReads.of(call);
         this.handOvers = HandOverNotices.of(call.server());
     }
 
@@ -70,6 +73,10 @@ final class SlotCheck implements AdmissionCheck {
     public Verdict check(Call call, long hash, Context context) {
         Cluster cluster = Objects.requireNonNull(call.server().cluster());
         ClusterView view = cluster.view();
+        Verdict freshness = keyspaceReads.check(view, context.mayWait());
+        if (!(freshness instanceof Verdict.Run)) {
+            return freshness;
+        }
         Verdict verdict = locate(view, hash);
         if (context == Context.SCRIPT) {
             return inScript(verdict, view, hash);

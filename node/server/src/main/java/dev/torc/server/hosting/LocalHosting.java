@@ -1,9 +1,11 @@
 package dev.torc.server.hosting;
 
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.transport.Connection;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** What a node offers to a proxy that runs on its own event loops. */
 public interface LocalHosting {
@@ -15,6 +17,9 @@ public interface LocalHosting {
 
     /** Opens a session that runs in the turns of a connection, whose handler must be a {@link SessionCarrier}. */
     SessionHost open(Connection carrier, Opening opening, SessionPort port);
+
+    /** Returns this node's topology while it has {@code local-reads}, or else null. */
+    @Nullable ClusterView viewForLocalReads();
 
     /** Creates the reader of an event loop, on its thread. */
     LocalReader newReader(EventLoop loop);

@@ -5,6 +5,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.execution.Dispatcher;
+import dev.torc.commands.feature.cluster.KeyspaceReads;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.shield.ReplicaMisses;
 import dev.torc.commands.feature.stats.CommandStats;
@@ -69,6 +70,7 @@ final class LoopContext {
     final HeldReplies held;
     final CommitFence fence;
     final TurnWrites writes;
+    final KeyspaceReads keyspaceReads;
     final ReplicaMisses misses;
     private RequestLimits limits = RequestLimits.DEFAULT;
     private @Nullable MemcachedRunner memcached;
@@ -102,6 +104,7 @@ final class LoopContext {
         this.log = persistence.newLoopLog();
         this.held = HeldReplies.create(server, loop, log);
         this.writes = TurnWrites.of(call);
+        this.keyspaceReads = KeyspaceReads.of(call);
         this.misses = ReplicaMisses.of(call);
         persistence.onSynced(held::moved);
         this.fence = new CommitFence(this);

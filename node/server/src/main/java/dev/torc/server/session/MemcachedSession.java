@@ -61,7 +61,7 @@ final class MemcachedSession extends Session {
                 break;
             }
             unansweredKey = 0;
-            checkOutputLimit();
+            outputLimit.check();
             if (broken || client.closeAfterReply()) {
                 done = length;
                 break;

@@ -19,10 +19,8 @@ import org.jspecify.annotations.Nullable;
  * while such a reply is due.
  */
 final class PushWriter {
-    /** Beyond this, uncommitted messages wait in the output, where its limits apply. */
-    private static final long FENCED_BYTES_MAX = 256 << 10;
-
-    private record Fenced(List<Push> messages, CompletableFuture<?> passed) {}
+    /** The output from an offset on waits for a {@link CommitFence}. */
+    private record Fence(long offset, CompletableFuture<?> passed) {}
 
     private final Session session;
     private final Connection connection;
@@ -32,10 +30,11 @@ final class PushWriter {
     /** Messages that came while the reply of a command that has waited was due. */
     private List<Push> behindReply = List.of();
 
-    /** The messages that wait for a {@link CommitFence}, oldest first; null if there are none. */
-    private @Nullable ArrayDeque<Fenced> fenced;
+    /** Oldest first; null if all messages are committed. */
+    private @Nullable ArrayDeque<Fence> fences;
 
-    private long fencedBytes;
+    /** Where the last reply ends that was written behind a fence. */
+    private long repliesEnd;
 
     PushWriter(Session session, Connection connection) {
         this.session = session;
@@ -49,57 +48,52 @@ final class PushWriter {
     }
 
     void post(Push message) {
-        post(() -> writeWhenCommitted(message), message.length());
+        post(() -> write(message), message.length());
     }
 
-    private void writeWhenCommitted(Push message) {
-        if (fenced == null && !session.context.fence.isNeeded()) {
-            write(message);
-            return;
+    private void append(Push message) {
+        if (session.context.fence.isNeeded()) {
+            ArrayDeque<Fence> queue = fences == null ? new ArrayDeque<>() : fences;
+            fences = queue;
+            CompletableFuture<?> passed = session.context.fence.pass();
+            if (queue.isEmpty() || !queue.getLast().passed.equals(passed)) {
+                queue.add(new Fence(output.mark(), passed));
+                var _ = passed.thenRun(this::liftFences);
+            }
         }
-        ArrayDeque<Fenced> queue = fenced == null ? new ArrayDeque<>() : fenced;
-        fenced = queue;
-        CompletableFuture<?> passed = session.context.fence.pass();
-        if (queue.isEmpty() || !queue.getLast().passed.equals(passed)) {
-            queue.add(new Fenced(new ArrayList<>(), passed));
-            var _ = passed.thenRun(this::writeCommitted);
-        }
-        queue.getLast().messages.add(message);
-        fencedBytes += message.length();
-        if (fencedBytes > FENCED_BYTES_MAX) {
-            holdInOutput();
-        }
+        message.writeTo(output, client.protocol());
     }
 
-    private void writeCommitted() {
+    private void liftFences() {
+        while (fences instanceof ArrayDeque<Fence> queue
+                && queue.getFirst().passed.isDone()) {
+            queue.remove();
+            fences = queue.isEmpty() ? null : queue;
+        }
         if (!session.broken) {
-            unfence(false);
-            session.checkOutputLimit();
             connection.wake();
         }
     }
 
-    /** Writes the uncommitted messages and holds the whole output instead, so that no reply overtakes them. */
-    void holdInOutput() {
-        if (fenced != null) {
-            session.holdOutputUntil(fenced.getLast().passed);
-            unfence(true);
+    /** Returns the length of the output's next piece, up to the first uncommitted message. */
+    int committedLength() {
+        return fences == null ? output.pieceLength() : output.pieceLengthBefore(fences.getFirst().offset);
+    }
+
+    /** Notes that the output ends with a reply. */
+    void replied() {
+        if (fences != null) {
+            repliesEnd = output.mark();
         }
     }
 
-    private void unfence(boolean all) {
-        while (fenced instanceof ArrayDeque<Fenced> queue
-                && (all || queue.getFirst().passed.isDone())) {
-            for (Push message : queue.remove().messages) {
-                fencedBytes -= message.length();
-                write(message);
-            }
-            fenced = queue.isEmpty() ? null : queue;
-        }
+    /** Whether a reply waits behind an uncommitted message. */
+    boolean holdsReplies() {
+        return fences != null && fences.getFirst().offset < repliesEnd;
     }
 
     boolean hasUncommitted() {
-        return fenced != null;
+        return fences != null;
     }
 
     /** Writes to the output outside of a command, on the loop. */
@@ -110,7 +104,7 @@ final class PushWriter {
                     public void deliver() {
                         if (!session.broken) {
                             writing.run();
-                            session.checkOutputLimit();
+                            session.outputLimit.check();
                             connection.wake();
                         }
                     }
@@ -126,7 +120,7 @@ final class PushWriter {
     private void write(Push message) {
         boolean first = behindReply.isEmpty();
         if (first && !isReplyDue()) {
-            message.writeTo(output, client.protocol());
+            append(message);
             return;
         }
         if (first) {
@@ -149,7 +143,7 @@ final class PushWriter {
             }
             return;
         }
-        behindReply.forEach(message -> message.writeTo(output, client.protocol()));
+        behindReply.forEach(this::append);
         behindReply = List.of();
     }
 

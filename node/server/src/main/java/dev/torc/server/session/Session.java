@@ -17,7 +17,6 @@ import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.server.hosting.FrameLink;
-import dev.torc.settings.BufferLimitsSetting;
 import dev.torc.store.SsdTier;
 import dev.torc.store.ssd.Fetcher;
 import dev.torc.transport.Connection;
@@ -63,6 +62,7 @@ class Session implements ConnectionHandler, ClientConnection {
     final Output output;
     final PushWriter pushes;
     final Input input;
+    final OutputLimit outputLimit;
 
     /** What is to be sent before the {@link #output}, or null if there is nothing. */
     private @Nullable LentBytes lent;
@@ -91,12 +91,8 @@ class Session implements ConnectionHandler, ClientConnection {
     /** Whether further input is for a {@link HostLink}. */
     boolean isSuperseded;
 
-    private long softLimitSinceMs;
-
     /** Bytes that the transport held for this connection at the end of its last turn. */
     private long transportBytes;
-
-    private boolean overSoftLimit;
 
     /** Null unless this connection is beyond {@code maxclients}. */
     private @Nullable ConnectionReserve reserve;
@@ -113,6 +109,7 @@ class Session implements ConnectionHandler, ClientConnection {
         this.input = new Input(this, context);
         this.output = new Output(context.memory);
         this.client = new Client(id, this, createdMs);
+        this.outputLimit = new OutputLimit(this);
         this.pushes = new PushWriter(this, connection);
         client.authenticated(Users.of(context.server).gate().admitsEverybody());
     }
@@ -269,10 +266,14 @@ class Session implements ConnectionHandler, ClientConnection {
         if (context.misses.any()) {
             holdOutputUntil(context.misses.tellPrimary());
         }
+        if (context.keyspaceReads.takeAny()) {
+            holdOutputUntil(context.fence.pass());
+        }
+        pushes.replied();
         return done;
     }
 
-    void holdOutputUntil(CompletableFuture<?> told) {
+    private void holdOutputUntil(CompletableFuture<?> told) {
         outputHolds++;
         var _ = told.thenRun(() -> onLoop(() -> {
             outputHolds--;
@@ -283,7 +284,7 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     boolean holdsReplies() {
-        return held || outputHolds > 0;
+        return held || outputHolds > 0 || pushes.holdsReplies();
     }
 
     long heldUntil() {
@@ -313,6 +314,7 @@ class Session implements ConnectionHandler, ClientConnection {
             output.truncate(heldFrom);
             byte[] error = Errors.OUTCOME_UNKNOWN.encoded(client.protocol() == Reply.MEMCACHED);
             output.write(error, 0, error.length);
+            pushes.replied();
             client.closeAfterReply(true);
             connection.wake();
         }
@@ -333,12 +335,11 @@ class Session implements ConnectionHandler, ClientConnection {
     private long goOn() {
         context.mailbox.deliverWaiting();
         output.attach(context.replyBuffer.address(), context.replyCapacity);
-        output.limitPending(outputLimit());
+        output.limitPending(outputLimit.hardBytes());
         context.reply.begin(output, client.protocol());
         heldFrom = output.mark();
         long seen = client.isUnblocked() ? context.dispatcher.goOn(client, context.nowMs()) : Long.MIN_VALUE;
         pushes.writeBehindReply();
-        pushes.holdInOutput();
         return seen;
     }
 
@@ -370,7 +371,7 @@ class Session implements ConnectionHandler, ClientConnection {
                 return length;
             }
             int executed = n == 0 ? 0 : context.batch.run(client, requests, nowMs, arrivedNs);
-            checkOutputLimit();
+            outputLimit.check();
             if (broken) {
                 return length;
             }
@@ -425,10 +426,10 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public int outputLength() {
-        if (broken || holdsReplies()) {
+        if (broken || held || outputHolds > 0) {
             return 0;
         }
-        return lent != null ? lent.pieceLength() : output.pieceLength();
+        return lent != null ? lent.pieceLength() : pushes.committedLength();
     }
 
     @Override
@@ -450,7 +451,7 @@ class Session implements ConnectionHandler, ClientConnection {
             noteFlush();
         }
         output.detach();
-        checkOutputLimit();
+        outputLimit.check();
         countTransport(connection.bufferedBytes());
         context.eviction.relieve();
     }
@@ -467,56 +468,6 @@ class Session implements ConnectionHandler, ClientConnection {
             context.stats.flushed(context.server.nanoTime());
         } else {
             context.stats.forgetFlush();
-        }
-    }
-
-    /**
-     * Returns the hard limit of waiting replies. {@code client-output-buffer-limit} has it unsigned, and 0 for none.
-     */
-    private long outputLimit() {
-        long hard = outputLimits().hardBytes();
-        return hard <= 0 ? Long.MAX_VALUE : hard;
-    }
-
-    private BufferLimitsSetting.Limit outputLimits() {
-        BufferLimitsSetting.Limits limits = context.network.outputBufferLimits.value();
-        return client.replica() ? limits.replica() : client.subscribed() ? limits.pubsub() : limits.normal();
-    }
-
-    /**
-     * Closes the connection if too many replies wait. Called while replies are written, after sending, and once a
-     * second.
-     */
-    void checkOutputLimit() {
-        if (output.overflowed()) {
-            breakOffAtLimit(
-                    Activity.Event.OUTPUT_BUFFER_LIMIT,
-                    "its replies exceed client-output-buffer-limit or network memory");
-            return;
-        }
-        long pending = output.pendingBytes();
-        if (pending == 0) {
-            overSoftLimit = false;
-            return;
-        }
-        BufferLimitsSetting.Limit limit = outputLimits();
-        long soft = limit.softBytes();
-        if (pending > outputLimit()) {
-            breakOffAtLimit(
-                    Activity.Event.OUTPUT_BUFFER_LIMIT,
-                    "its replies exceed client-output-buffer-limit, " + pending + " bytes");
-        } else if (soft > 0 && pending > soft) {
-            long now = context.nowMs();
-            if (!overSoftLimit) {
-                overSoftLimit = true;
-                softLimitSinceMs = now;
-            } else if (now - softLimitSinceMs > limit.softSeconds() * 1000L) {
-                breakOffAtLimit(
-                        Activity.Event.OUTPUT_BUFFER_LIMIT,
-                        "its replies have exceeded client-output-buffer-limit for too long, " + pending + " bytes");
-            }
-        } else {
-            overSoftLimit = false;
         }
     }
 
@@ -559,7 +510,7 @@ class Session implements ConnectionHandler, ClientConnection {
         }
     }
 
-    private void breakOffAtLimit(Activity.Event limit, String reason) {
+    void breakOffAtLimit(Activity.Event limit, String reason) {
         if (!broken) {
             Activity.of(context.server).count(limit);
             breakOff(reason);
@@ -773,7 +724,7 @@ class Session implements ConnectionHandler, ClientConnection {
     public void write(long address, int length) {
         if (!broken) {
             output.write(address, length);
-            checkOutputLimit();
+            outputLimit.check();
             connection.wake();
         }
     }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides which connections become sessions, and creates what the sessions of an event loop share. */
 public final class SessionFactory implements HandlerFactory, LocalHosting {
     private final ServerState server;
+    private final LocalReads localReads;
     private final NetworkMemory.Budget budget;
     private final ClientEviction eviction;
     final PageHeap pages;
@@ -46,6 +48,7 @@ public final class SessionFactory implements HandlerFactory, LocalHosting {
             PageHeap pages,
             DiskPersistence persistence) {
         this.server = server;
+        this.localReads = LocalReads.of(server);
         this.budget = budget;
         this.eviction = eviction;
         this.pages = pages;
@@ -90,6 +93,11 @@ public final class SessionFactory implements HandlerFactory, LocalHosting {
     @Override
     public SessionHost open(Connection carrier, Opening opening, SessionPort port) {
         return new HostedSession(context(carrier.loop()), carrier, opening, port);
+    }
+
+    @Override
+    public @Nullable ClusterView viewForLocalReads() {
+        return localReads.isOn() && server.cluster() instanceof Cluster cluster ? cluster.view() : null;
     }
 
     @Override

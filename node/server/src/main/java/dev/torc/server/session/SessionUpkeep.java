@@ -1,5 +1,6 @@
 package dev.torc.server.session;
 
+import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.memcached.MemcachedState;
 
 /** The background work of every event loop: ends waits in time, and checks its sessions once a second. */
@@ -39,9 +40,11 @@ final class SessionUpkeep {
         hurries = false;
         for (Session session : context.sessions) {
             hurries |= session.hastenReply();
-            session.checkOutputLimit();
+            session.outputLimit.check();
             session.dismissIfSilent(nowMs);
-            if (timeoutMs > 0) {
+            if (ProxyConnections.isOutdated(context.server, session.client)) {
+                session.connection.closeNow();
+            } else if (timeoutMs > 0) {
                 session.closeIfIdle(nowMs, timeoutMs);
             }
         }

@@ -13,6 +13,7 @@ import dev.torc.proxy.link.Term;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.zone.ReadOrder;
 import org.jspecify.annotations.Nullable;
 
 /** One request of a client, or a part of one. It exists from parsing until its reply is written. */
@@ -151,6 +152,11 @@ final class ClientRequest extends Request {
     /** Whether the request may wait on a node for a key or for replicas. */
     boolean mayBlock() {
         return alone && !isSearch && !isControl;
+    }
+
+    void moveTo(ReadOrder.Place next) {
+        queue.order().move(place, next);
+        place = next;
     }
 
     /** Sends the bytes that the request has kept. */

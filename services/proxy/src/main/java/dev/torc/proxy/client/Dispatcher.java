@@ -23,6 +23,7 @@ import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
+import dev.torc.proxy.zone.ReadOrder;
 import dev.torc.server.hosting.LocalHosting;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +91,7 @@ final class Dispatcher {
         }
         words.turnTo(command, input);
         CommandSpec spec = commands.resolve(words);
-        if (spec != null && client.queue().order().couldOvertake(spec)) {
+        if (spec != null && couldOvertakeRead(client, spec)) {
             client.waitForAll();
             return false;
         }
@@ -152,6 +153,14 @@ final class Dispatcher {
             client.tracking().taken();
         }
         return taken;
+    }
+
+    private boolean couldOvertakeRead(Client client, CommandSpec spec) {
+        ReadOrder order = client.queue().order();
+        return order.hasReads()
+                && spec.allowsArguments(words.count())
+                && (routes[spec.index()] != Route.LOCAL || Transaction.controls(spec))
+                && order.couldOvertake(ReplicaReads.suitsLease(spec, words));
     }
 
     /** A script of the node in this process holds up this event loop, so no request can reach any node. */
@@ -489,8 +498,9 @@ final class Dispatcher {
             if (shard == null) {
                 return "no node serves hash slot " + request.group;
             }
-            fromReplica = loop.replicaReads().takes(client, request, shard, address, length, loop.nowNs());
-            node = fromReplica ? shard.reader() : shard.primary();
+            NodeAddress replica = loop.replicaReads().replicaFor(client, request, shard, address, length, loop.nowNs());
+            fromReplica = replica != null;
+            node = replica != null ? replica : shard.primary();
             NodeAddress other = client.links().isDoubtful(node) ? standIn(request, address) : null;
             if (other != null) {
                 client.links().shared(node, client.linkKind()); // opening the connection shows when the node is back
@@ -499,7 +509,7 @@ final class Dispatcher {
         }
         request.replica = fromReplica ? node : null;
         if (!fromReplica && request.place == ReadOrder.Place.READ_AT_REPLICA) {
-            client.queue().order().move(request, ReadOrder.Place.READ_AT_PRIMARY);
+            request.moveTo(ReadOrder.Place.READ_AT_PRIMARY);
         }
         int kind = request.isControl ? LinkKind.of(false, false, 0) : client.linkKind(fromReplica);
         if (request.reads != null) {

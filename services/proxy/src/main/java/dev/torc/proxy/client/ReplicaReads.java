@@ -1,20 +1,26 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.memory.Memory;
-import dev.torc.proxy.client.ReadOrder.Place;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.NodeLink.Consistency;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.resp.CommandWords;
-import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.resp.MultiFetch;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
+import dev.torc.proxy.zone.NearestNodes;
+import dev.torc.proxy.zone.ReadOrder;
+import dev.torc.proxy.zone.ReadOrder.Place;
+import dev.torc.server.hosting.LocalHosting;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,16 +30,13 @@ import org.slf4j.LoggerFactory;
  * <p>A replica that refuses a read or does not answer is avoided, and its primary gets the reads. Once a second the
  * replica gets a copy of a read, for which no client waits. When it answers one, the reads return to it.
  *
- * <p>Reads keep their {@link ReadOrder} unless the replica has recently said that {@code local-reads} is off.
+ * <p>Reads keep their {@link ReadOrder} unless the replica has said that {@code local-reads} is off. A proxy in a node
+ * with that setting needs no zone. It uses the {@link NearestNodes}, but only those that promise linearizable reads.
  */
 final class ReplicaReads {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaReads.class);
 
     private static final long TRIAL_NS = 1_000_000_000;
-    private static final long QUERY_NS = 500_000_000;
-
-    /** A refusal lands in the node's ACL log, so it should be rare. */
-    private static final long REFUSED_QUERY_NS = 600_000_000_000L;
 
     /** Commands whose cursor is a hash. Each node has its own seed, so a scan must not change its node. */
     private static final Set<String> SCANS = Set.of("scan", "hscan", "sscan", "zscan");
@@ -41,90 +44,85 @@ final class ReplicaReads {
     /** The avoided replicas, each with the time of its next trial. */
     private final Map<NodeAddress, Long> avoided = new HashMap<>();
 
-    private final Map<NodeAddress, SettingQuery> queries = new HashMap<>();
+    private final NearestNodes nearest = new NearestNodes();
+
+    /** Null unless the node in this process has local reads. */
+    private @Nullable ClusterView view;
+
+    private int changes;
+    private boolean hasOrderedReads;
 
     /** Whether no replica may answer a command, even if it changes nothing. */
     static boolean needsPrimary(CommandSpec spec, CommandWords words) {
         return spec.isReadonly() && (SCANS.contains(spec.name()) || MultiFetch.standsForFetch(spec, words));
     }
 
+    /** Whether a replica can answer a command under a read lease. */
+    static boolean suitsLease(CommandSpec spec, CommandWords words) {
+        return LocalReads.supports(spec) && !MultiFetch.standsForFetch(spec, words);
+    }
+
+    /** Adopts the local node's topology. Returns a number that changes whenever ordered reads may change their node. */
+    int changes(@Nullable LocalHosting node) {
+        ClusterView now = node == null ? null : node.viewForLocalReads();
+        if (!Objects.equals(now, view)) {
+            view = now;
+            changes++;
+        }
+        return changes;
+    }
+
     /**
-     * Whether a request goes to the replica that is its shard's reader.
+     * Returns the replica that takes a request, or null if it is for the primary.
      *
      * @param address where the request's bytes are, for a trial
      */
-    boolean takes(Client client, ClientRequest request, Shard shard, long address, int length, long nowNs) {
-        NodeAddress replica = shard.reader();
+    @Nullable NodeAddress replicaFor(Client client, ClientRequest request, Shard shard, long address, int length, long nowNs) {
+        boolean isInZone = !shard.reader().equals(shard.primary());
+        NodeAddress replica = isInZone || view == null ? shard.reader() : nearest.of(shard, view);
         if (!request.readOnly
                 || replica.equals(shard.primary())
-                || request.needsPrimary
                 || client.tracking().isOn()) {
-            return false;
+            return null;
         }
-        Long trialNs = avoided.get(replica);
-        // Reads may return to the replica at any time, and the primary cannot vouch for the replica's freshness.
+        // Reads may return to the replica at any time, and the primary cannot vouch for a stale one's freshness.
         if (request.demandsFreshness) {
-            return true;
+            return isInZone ? replica : null;
         }
-        if (trialNs == null) {
-            return !mayHaveLocalReads(client, replica, nowNs) || takesInOrder(client, request);
-        }
-        if (nowNs - trialNs >= 0 && isPlainRead(request)) {
+        Place place = request.needsPrimary || isAvoided(client, request, replica, address, length, nowNs)
+                ? Place.NEEDS_PRIMARY
+                : placeOf(client, request, replica, isInZone);
+        request.moveTo(place);
+        return place == Place.READ_AT_REPLICA || place == Place.ANYWHERE ? replica : null;
+    }
+
+    /** Also sends the trial of an avoided replica, when one is due. */
+    private boolean isAvoided(
+            Client client, ClientRequest request, NodeAddress replica, long address, int length, long nowNs) {
+        Long trialNs = avoided.get(replica);
+        if (trialNs != null && nowNs - trialNs >= 0 && isPlainRead(request)) {
             avoided.put(replica, nowNs + TRIAL_NS);
             NodeLink link = client.links().shared(replica, client.linkKind(true));
             if (link != null) {
                 link.send(new Trial(replica), address, length, 0);
             }
         }
-        return false;
+        return trialNs != null;
     }
 
-    private static boolean takesInOrder(Client client, ClientRequest request) {
-        ReadOrder order = client.queue().order();
-        if (client.transaction().isWatching()
-                || client.activity().lastCommand instanceof CommandSpec spec && !LocalReads.supports(spec)) {
-            order.move(request, Place.WRITE); // the replica's MOVED would make all clients avoid it
-        } else {
-            order.move(request, order.hasWrites() ? Place.READ_AT_PRIMARY : Place.READ_AT_REPLICA);
+    private Place placeOf(Client client, ClientRequest request, NodeAddress replica, boolean allowsStale) {
+        NodeLink link = client.links().shared(replica, client.linkKind(true));
+        Consistency consistency = link == null ? Consistency.UNKNOWN : link.consistency();
+        if (consistency == Consistency.MAY_BE_STALE && allowsStale) {
+            return Place.ANYWHERE;
         }
-        return request.place == Place.READ_AT_REPLICA;
-    }
-
-    private boolean mayHaveLocalReads(Client client, NodeAddress replica, long nowNs) {
-        SettingQuery query = queries.get(replica);
-        if (query == null || nowNs - query.askedNs >= (query.isRefused ? REFUSED_QUERY_NS : QUERY_NS)) {
-            query = new SettingQuery(nowNs, query == null ? nowNs : query.offUntilNs);
-            queries.put(replica, query);
-            Encoder info = new Encoder(client.loop().memory().pool());
-            info.command(2).word("INFO").word("replication");
-            NodeLink link = client.loop().links().shared(replica, client.linkKind(true));
-            if (link != null && info.isComplete()) {
-                link.send(query, info.address(), info.length(), 0);
-            }
-            info.clear();
-        }
-        return nowNs - query.offUntilNs >= 0;
-    }
-
-    /** Asks whether a replica needs a lease for reads. CONFIG GET would miss a setting that only its primary has. */
-    private static final class SettingQuery extends Request {
-        final long askedNs;
-        long offUntilNs;
-        boolean isRefused;
-
-        SettingQuery(long askedNs, long offUntilNs) {
-            this.askedNs = askedNs;
-            this.offUntilNs = offUntilNs;
-        }
-
-        @Override
-        protected void replied(long address, int replyLength) {
-            String reply = Memory.toLatin1(address, replyLength);
-            release();
-            isRefused = reply.startsWith("-NOPERM");
-            boolean isOff = !reply.startsWith("-") && !reply.contains("read_lease_held:");
-            offUntilNs = isOff ? askedNs + 2 * QUERY_NS : askedNs;
-        }
+        // An unsupported read would get MOVED, which makes all clients avoid the replica.
+        boolean needsPrimary = consistency != Consistency.LINEARIZABLE && !allowsStale
+                || request.attempts > 0
+                || client.transaction().isWatching()
+                || client.activity().lastCommand instanceof CommandSpec spec && !LocalReads.supports(spec);
+        hasOrderedReads |= consistency == Consistency.LINEARIZABLE;
+        return needsPrimary ? Place.NEEDS_PRIMARY : client.queue().order().ofNextRead();
     }
 
     /** Whether a request is one command on a key, which does not block. */
@@ -152,6 +150,7 @@ final class ReplicaReads {
     void failed(ClientRequest request, String why, long nowNs) {
         NodeAddress replica = request.replica;
         if (replica != null && avoided.putIfAbsent(replica, nowNs + TRIAL_NS) == null) {
+            changes += hasOrderedReads ? 1 : 0;
             LOG.info("Reading from the primary instead of replica {}: {}", replica, why);
         }
     }
@@ -159,6 +158,6 @@ final class ReplicaReads {
     /** Forgets the replicas that have left the cluster. */
     void retire(Predicate<NodeAddress> useless) {
         avoided.keySet().removeIf(useless);
-        queries.keySet().removeIf(useless);
+        nearest.clear();
     }
 }

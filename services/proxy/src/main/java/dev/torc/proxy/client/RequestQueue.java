@@ -4,7 +4,6 @@ import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.client.ClientRequest.State;
-import dev.torc.proxy.client.ReadOrder.Place;
 import dev.torc.proxy.hotkeys.Freshness;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.PassingError;
@@ -14,6 +13,8 @@ import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
+import dev.torc.proxy.zone.ReadOrder;
+import dev.torc.proxy.zone.ReadOrder.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -92,6 +93,9 @@ final class RequestQueue {
     /** The last message that waits behind a request, or null if none does. */
     private @Nullable ClientRequest lastMessage;
 
+    /** {@link ReplicaReads#changes} when the first unanswered request was sent. */
+    private int readerChanges;
+
     private int toRepeat;
     private boolean pausing;
     private boolean muted;
@@ -156,13 +160,19 @@ final class RequestQueue {
         ProxyReads wanted = client.state().noTouch
                 ? ProxyReads.EXACT
                 : client.transaction().isWatching() ? ProxyReads.WATCHED : ProxyReads.FIRST;
+        int changes = loop.replicaReads().changes(loop.proxy().localNode());
         if (head == null) {
+            readerChanges = changes;
             placement = loop.placement();
             reads = wanted;
             fetchesLarge = large;
             return false;
         }
-        return toRepeat > 0 || placement != loop.placement() || large != fetchesLarge || wanted != reads;
+        return toRepeat > 0
+                || placement != loop.placement()
+                || large != fetchesLarge
+                || wanted != reads
+                || changes != readerChanges;
     }
 
     /** Whether a command of the client waits on a node for a key or for replicas. */
@@ -198,7 +208,7 @@ final class RequestQueue {
         writes += mayWrite(request) ? 1 : 0;
         if (!request.readOnly && request.group != ClientRequest.ANY_GROUP) {
             loadWait.writes();
-            order.move(request, Place.WRITE);
+            request.moveTo(Place.NEEDS_PRIMARY);
         }
         if (request.demandsFreshness) {
             freshness.asked();
@@ -371,7 +381,7 @@ final class RequestQueue {
     private void repeatAtPrimary(ClientRequest request, @Nullable NodeAddress primary, String problem) {
         request.needsPrimary = true;
         request.redirect = primary;
-        order.move(request, Place.READ_AT_PRIMARY);
+        request.moveTo(Place.READ_AT_PRIMARY);
         repeat(request, problem);
     }
 
@@ -528,7 +538,7 @@ final class RequestQueue {
             underWay--;
         }
         request.state = State.DONE;
-        order.move(request, Place.ANYWHERE);
+        request.moveTo(Place.ANYWHERE);
         loadWait.answered(request, address, length);
         request.release();
         if (request.written != null && mayWrite(request)) {

@@ -1,7 +1,6 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.proxy.link.SessionReplay;
 import dev.torc.proxy.resp.Answer;
@@ -137,7 +136,7 @@ final class SessionClient extends Client implements SessionCarrier {
         if (own.is(Modes.ANY)
                 || state().noTouch
                 || !words.isEncoded()
-                || !LocalReads.supports(spec)
+                || !ReplicaReads.suitsLease(spec, words)
                 || !reader.actAs(state().login().user(), state().database, state().resp3)) {
             reader.skip(Outcome.UNSUPPORTED);
             return false;

@@ -29,7 +29,7 @@
  *   uses    loop connection requests transactions pubsub tracking local
  *
  * requests: keeps a client's replies in order, and sends a request again where that is safe
- *   shared  RequestQueue ClientRequest BlockingCommand AcknowledgedWrites LoadWait ReadOrder
+ *   shared  RequestQueue ClientRequest BlockingCommand AcknowledgedWrites LoadWait
  *   uses    loop connection routing transactions statistics
  *
  * transactions: MULTI, EXEC and WATCH
@@ -49,7 +49,7 @@
  * sessions: clients with their own session at the only primary
  *   shared  SessionClient SessionRoutes
  *   own     MovingSession
- *   uses    loop connection transactions pubsub tracking local statistics
+ *   uses    loop connection routing transactions pubsub tracking local statistics
  *
  * memcached: clients that speak memcached's protocol
  *   shared  MemcachedClient MemcachedDispatcher

@@ -1,5 +1,6 @@
 package dev.torc.proxy.link;
 
+import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.protocol.client.MemcachedScanner;
@@ -40,6 +41,13 @@ public final class NodeLink implements ConnectionHandler {
     public interface Listener {
         /** Handles a message. Its bytes are valid during this call. */
         void message(long address, int length);
+    }
+
+    /** What a replica has said in the greeting about its reads. */
+    public enum Consistency {
+        UNKNOWN,
+        MAY_BE_STALE,
+        LINEARIZABLE
     }
 
     private enum State {
@@ -83,6 +91,7 @@ public final class NodeLink implements ConnectionHandler {
     private int unanswered;
     private long unansweredBytes;
     private int greetingLeft;
+    private Consistency consistency = Consistency.UNKNOWN;
     private long networkNs;
 
     /** Time at which the node last sent something, or owed nothing. */
@@ -113,6 +122,10 @@ public final class NodeLink implements ConnectionHandler {
     ConnectionHandler opened(Connection opened) {
         connection = opened;
         return this;
+    }
+
+    public Consistency consistency() {
+        return consistency;
     }
 
     /** Sends the greeting. Returns false if there is no memory for it. */
@@ -175,6 +188,11 @@ public final class NodeLink implements ConnectionHandler {
             if (Arrays.equals(command, LinkKind.CLIENT_ID)) {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
+            }
+            if (LinkKind.tellsReads(command) && !reply.startsWith("-NOPERM")) {
+                consistency = reply.endsWith(ProxyConnections.LOCAL_READS)
+                        ? Consistency.LINEARIZABLE
+                        : Consistency.MAY_BE_STALE;
             }
             String refusal = login != null && login.awaitsReply()
                     ? login.refusal(reply)

@@ -578,6 +578,7 @@ class ArchitectureTest {
                         "proxy.memcached",
                         "proxy.merge",
                         "proxy.hotkeys",
+                        "proxy.zone",
                         "proxy.tenant",
                         "proxy.resp",
                         "proxy.link",
@@ -590,6 +591,8 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("proxy.resp", "proxy.link", "proxy.topology")
                 .whereLayer("proxy.hotkeys")
                 .mayOnlyAccessLayers("proxy.resp", "proxy.link", "proxy.topology")
+                .whereLayer("proxy.zone")
+                .mayOnlyAccessLayers("proxy.topology")
                 .whereLayer("proxy.tenant")
                 .mayNotAccessAnyLayer()
                 .whereLayer("proxy.resp")

@@ -20,17 +20,24 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads at a replica with {@code local-reads}, by READONLY clients and by plain clients of its machine's port. */
 @Large
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LocalReadsTest {
     private static SessionCluster cluster;
 
@@ -71,7 +78,11 @@ class LocalReadsTest {
     }
 
     private long count(String field) {
-        return Long.parseLong(say(replica, "INFO replication").replaceFirst(".* " + field + ":(\\d+).*", "$1"));
+        return info(replica, "replication", field + ":");
+    }
+
+    private static long info(RespConnection at, String section, String prefix) {
+        return Long.parseLong(say(at, "INFO " + section).replaceFirst(".* " + prefix + "(\\d+).*", "$1"));
     }
 
     private void awaitLocalRead(String key, String value) {
@@ -176,6 +187,147 @@ class LocalReadsTest {
     }
 
     @Test
+    void keyspaceReadsAtACutOffReplicaAreNotStale() throws IOException {
+        say(primary, "FLUSHALL; SET first 1");
+        assertThat(say(replica, "DBSIZE; RANDOMKEY; KEYS *")).isEqualTo(":1 $5 first *1 $5 first");
+        List<RespConnection> readers = new ArrayList<>();
+        cluster.primary().network().pause();
+        try {
+            primary.expect("DEL", "first");
+            for (String command : List.of("DBSIZE", "RANDOMKEY", "KEYS *", "SCAN 0 COUNT 100000")) {
+                readers.add(connect(cluster.replica().node().port()));
+                post(readers.getLast(), command);
+            }
+            readers.forEach(reader -> assertThat(read(reader, 1)).startsWith("-TRYAGAIN"));
+        } finally {
+            cluster.primary().network().resume();
+        }
+        assertThat(say(replica, "DBSIZE")).isEqualTo(":0");
+        cluster.failOver();
+    }
+
+    @Test
+    void aReplicaListsNoUncommittedKey() throws IOException {
+        CompletableFuture<Boolean> repaired = new CompletableFuture<>();
+        cluster.primary().network().changeRequests(request -> repaired.join() ? request : "");
+        try {
+            post(primary, "SET listed 1");
+            await().until(() -> !say(replica, "KEYS listed").equals("*0"));
+            assertThat(count("read_lease_held")).isZero();
+        } finally {
+            repaired.complete(true);
+        }
+        cluster.failOver();
+    }
+
+    @Test
+    void aSearchAtAReplicaRunsAtThePrimary() {
+        say(primary, "FT.CREATE index PREFIX 1 doc: SCHEMA n NUMERIC; HSET doc:1 n 1");
+
+        assertThat(say(replica, "FT.SEARCH index * NOCONTENT")).endsWith("doc:1");
+        assertThat(say(primary, "INFO commandstats")).contains("cmdstat_torc|search");
+        primary.expect("FT.DROPINDEX", "index");
+    }
+
+    /** The replica gets the first write but not the second, so only the first message can commit. */
+    @Test
+    void aLargeMessageDoesNotWaitForLaterOnes() throws IOException {
+        RespConnection subscriber = connect(cluster.primary().node().port());
+        RespConnection writer = connect(cluster.primary().node().port());
+        RespConnection publisher = connect(cluster.primary().node().port());
+        say(subscriber, "SUBSCRIBE large");
+        CompletableFuture<Boolean> published = new CompletableFuture<>();
+        CompletableFuture<Boolean> repaired = new CompletableFuture<>();
+        AtomicLong firstEnd = new AtomicLong();
+        cluster.primary()
+                .network()
+                .changeRequests(request -> published.join() && !repaired.isDone()
+                        ? acknowledgingAtMost(firstEnd.get(), request)
+                        : request);
+        try {
+            for (RespConnection each : List.of(primary, writer)) {
+                long before = count("slave_repl_offset");
+                post(each, "INCR messages");
+                await().until(() -> count("slave_repl_offset") > before);
+                publisher.expect("PUBLISH", "large", "x".repeat(300_000));
+                firstEnd.compareAndSet(0, info(publisher, "replication", "master_repl_offset:"));
+            }
+            published.complete(true);
+
+            assertThat(read(subscriber, 1)).endsWith("x");
+            assertThat(say(publisher, "CLIENT LIST TYPE pubsub")).containsPattern(" omem=[1-9]");
+        } finally {
+            published.complete(true);
+            repaired.complete(true);
+        }
+        assertThat(read(subscriber, 1)).endsWith("x");
+        cluster.failOver();
+    }
+
+    private static String acknowledgingAtMost(long position, String requests) {
+        return Pattern.compile("\nACK\r\n.\\d+\r\n(\\d+)").matcher(requests).replaceAll(ack -> {
+            String capped = Long.toString(Math.min(position, Long.parseLong(ack.group(1))));
+            return "\nACK\r\n\\$" + capped.length() + "\r\n" + capped;
+        });
+    }
+
+    @Test
+    void thePortsInfoCountsLocalReads() {
+        primary.expect("SET", "counted", "1");
+        awaitLocalRead("counted", "1");
+        primary.expect("CONFIG", "RESETSTAT");
+        port.callAll(Collections.nCopies(300, List.of("STRLEN", "counted")));
+        port.callAll(Collections.nCopies(200, List.of("STRLEN", "absent")));
+
+        await().until(() -> say(port, "INFO commandstats").contains("cmdstat_strlen:calls=500,"));
+        assertThat(info(port, "stats", "keyspace_hits:")).isGreaterThanOrEqualTo(300);
+        assertThat(info(port, "stats", "keyspace_misses:")).isGreaterThanOrEqualTo(200);
+        assertThat(say(primary, "INFO commandstats")).doesNotContain("cmdstat_strlen:calls=500,");
+    }
+
+    @Test
+    void thePortsMonitorShowsEveryRead() throws IOException {
+        primary.expect("SET", "shown", "1");
+        awaitLocalRead("shown", "1");
+        RespConnection monitor = connect(cluster.replica().port());
+        monitor.expect("MONITOR");
+
+        say(port, "GET shown; ECHO end");
+        assertThat(read(monitor, 1)).endsWith("\"GET\" \"shown\"");
+        monitor.close();
+        awaitLocalRead("shown", "1");
+    }
+
+    @Test
+    void aProxyLearnsOfTheSettingFromItsConnections() throws IOException {
+        for (String next : List.of("no", "yes")) {
+            RespConnection link = connect(cluster.replica().node().port());
+            assertThat(say(link, "READONLY; CLIENT CAPA proxy-reads-first"))
+                    .isEqualTo(next.equals("no") ? "+OK +OK local-reads" : "+OK +OK");
+            primary.expect("TORC", "CONFIG", "SET", "local-reads", next);
+            assertThat(link.read().kind()).isEqualTo(RespReply.CLOSED);
+        }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void withSeveralShardsAMachineStillReadsItsOwnCopy() throws IOException {
+        cluster.addShard(1);
+        String key = IntStream.range(0, 100)
+                .mapToObj(i -> "own" + i)
+                .filter(each -> !primary.call("SET", each, "0").isError())
+                .findFirst()
+                .orElseThrow();
+        awaitLocalRead(key, "0");
+        for (int i = 1; i < 10; i++) {
+            assertThat(say(port, "GET k; INCR k; GET k".replace("k", key))).isEqualTo("$1 %d :%d $1 %d", i - 1, i, i);
+        }
+        awaitLocalRead(key, "9");
+        port.callAll(Collections.nCopies(50, List.of("BITCOUNT", key)));
+        await().until(() -> say(port, "INFO commandstats").contains("cmdstat_bitcount:calls=50,"));
+    }
+
+    @Test
     void whileAnyNodeIsOlderAllReadsGoToThePrimary() {
         OlderServers older = OlderServers.of(stateOf(cluster.primary()));
         int level = FormatLevel.LOCAL_READS - 1;
@@ -186,6 +338,10 @@ class LocalReadsTest {
                 return replica.call("GET", "o").text().startsWith("ASK ") && count("read_lease_held") == 0;
             });
             assertThat(port.call("GET", "o").text()).isEqualTo("1");
+            primary.expect("SET", "older", "1");
+            assertThat(say(replica, "KEYS older"))
+                    .as("waits for a watermark instead")
+                    .endsWith("older");
         } finally {
             older.nodes(FormatLimit.NONE, FormatLevel.CURRENT);
         }

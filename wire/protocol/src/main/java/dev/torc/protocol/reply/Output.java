@@ -213,6 +213,12 @@ public final class Output {
         return next == null ? chainPiece() : pieceBefore(next);
     }
 
+    /** Like {@link #pieceLength}, but leaves out what was written after a {@link #mark} that is not sent yet. */
+    public int pieceLengthBefore(long mark) {
+        int length = pieceLength();
+        return next != null && next.offset == sent ? length : Math.clamp(mark - sent, 0, length);
+    }
+
     private int chainPiece() {
         return (int) ((head == tail ? position : Memory.getLong(head + END)) - start);
     }

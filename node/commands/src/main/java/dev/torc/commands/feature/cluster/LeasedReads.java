@@ -73,11 +73,15 @@ public final class LeasedReads {
     /** Whether a replica may admit the call's read. Nothing can be redirected halfway through a transaction. */
     public boolean admits() {
         Client client = call.client();
-        if (!reads.isOn() || client.transaction() == null && !client.inExec() && isSupported()) {
+        if (!needsLease(client) || client.transaction() == null && !client.inExec() && isSupported()) {
             return true;
         }
         reads.counter(Outcome.UNSUPPORTED).increment();
         return false;
+    }
+
+    private boolean needsLease(Client client) {
+        return reads.isOn() || ProxyConnections.needsLease(client);
     }
 
     private boolean isSupported() {
@@ -89,7 +93,7 @@ public final class LeasedReads {
     public boolean mayRun() {
         Client client = call.client();
         boolean isOfPort = client.equals(portClient);
-        if (!(reads.isOn() || isOfPort) || !(server.cluster() instanceof Cluster cluster)) {
+        if (!(isOfPort || needsLease(client)) || !(server.cluster() instanceof Cluster cluster)) {
             return true;
         }
         ClusterView view = cluster.view();
@@ -107,7 +111,8 @@ public final class LeasedReads {
                 || call.keys().count() == 0) {
             return true;
         }
-        Outcome outcome = decide(view, copy, false);
+        // A proxy that has not heard of the setting may have sent this read past its client's write.
+        Outcome outcome = ProxyConnections.isOutdated(server, client) ? Outcome.ORDERED : decide(view, copy, false);
         Wait<Integer> last = Wait.find(client, this);
         if (outcome == Outcome.UNCOMMITTED
                 && (last == null || last.state() < WAITS_MAX && last.interruption() == null)) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ReplyGate;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +74,16 @@ public final class LocalReads {
     private volatile @Nullable LeasedCopy announced;
 
     private volatile long linkEndedNs;
+    private volatile long watermarkNs;
+
+    /** The proxies' clients that have sent MONITOR. */
+    private final Set<Client> monitors = ConcurrentHashMap.newKeySet();
 
     private LocalReads(ServerState server) {
         this.server = server;
         this.setting = server.settings().cluster.localReads;
+        this.watermarkNs = server.nanoTime();
+        server.whenForgotten(monitors::remove);
         for (Outcome outcome : Outcome.values()) {
             counts.put(outcome, new LongAdder());
         }
@@ -143,6 +152,37 @@ public final class LocalReads {
         return copy instanceof LeasedCopy current
                 && server.cluster() instanceof Cluster cluster
                 && current.isLeased(cluster.view().epoch(), server.nanoTime(), server.wallMs());
+    }
+
+    /** Notes that this replica has every write that was acknowledged before a time. */
+    public void watermark(long asOfNs) {
+        if (asOfNs != watermarkNs) {
+            watermarkNs = asOfNs;
+            waiting.release();
+        }
+    }
+
+    boolean hasWritesUpTo(long ns) {
+        return watermarkNs - ns > 0;
+    }
+
+    /**
+     * Brings all reads to this primary while a proxy's client, which sees only one server, monitors it.
+     *
+     * @return false if the client is postponed until the leases have expired
+     */
+    public boolean suspendFor(Client monitor) {
+        if (!ProxyConnections.includes(monitor)) {
+            return true;
+        }
+        monitors.add(monitor);
+        return server.replication().gate().readLeaseHolders() == 0
+                || waiting.await(monitor, () -> false, ReplyGate.READ_LEASE_WAIT_NS / 1_000_000, server::nanoTime);
+    }
+
+    /** Whether this primary's heartbeats must renew no lease. */
+    public boolean isSuspended() {
+        return !monitors.isEmpty();
     }
 
     /** Takes the primary's commit position. */

@@ -70,6 +70,7 @@ public final class ClientOptions {
 
     /** CLIENT CAPA. Unknown names are ignored, as a client may be newer than the server. */
     private static void capabilities(ConnectionCall call) {
+        String reply = "OK";
         for (int i = 2; i < call.count(); i++) {
             if (call.is(i, "redirect")) {
                 call.client().followsRedirects(true);
@@ -79,10 +80,11 @@ public final class ClientOptions {
             for (ProxyReads reads : ProxyReads.values()) {
                 if (call.is(i, reads.capability())) {
                     call.client().readsForProxy(reads);
+                    reply = call.greetProxy();
                 }
             }
         }
-        call.reply().ok();
+        call.reply().simple(reply);
     }
 
     private static void turn(ConnectionCall call, Consumer<Boolean> option) {

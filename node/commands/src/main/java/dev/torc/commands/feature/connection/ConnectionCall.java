@@ -36,6 +36,11 @@ public interface ConnectionCall extends Arguments {
 
     int databases();
 
+    /** Returns the reply to a proxy that has introduced its connection. */
+    default String greetProxy() {
+        return "OK";
+    }
+
     Identity identity();
 
     /** Marks word {@code i} as a secret, which MONITOR must not show. */

@@ -8,6 +8,7 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Errors;
@@ -75,8 +76,10 @@ public final class ControlCommands {
         if (call.client().monitor()) {
             return; // without a reply, as in Redis
         }
-        Monitors.of(call.server()).add(call.client());
-        call.reply().ok();
+        if (LocalReads.of(call.server()).suspendFor(call.client())) {
+            Monitors.of(call.server()).add(call.client());
+            call.reply().ok();
+        }
     }
 
     private static void shutdown(Call call) {

@@ -10,6 +10,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.Replication.Acknowledgement;
 import dev.torc.commands.feature.hosting.HostedSessions;
+import dev.torc.commands.feature.server.info.ReplicaStats;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FormatLevel;
@@ -228,11 +229,14 @@ public final class ReplicationCommands {
             acknowledge(call);
             return; // without a reply, as in Redis
         }
-        if (call.count() == 3
-                && call.is(1, "used")
-                && call.client().replica()
-                && !call.client().inExec()) {
+        boolean isReport =
+                call.count() == 3 && call.client().replica() && !call.client().inExec();
+        if (isReport && call.is(1, "used")) {
             call.server().replication().used(call.client(), call.address(2), call.length(2));
+            return;
+        }
+        if (isReport && call.is(1, "served")) {
+            ReplicaStats.receive(call.server(), call.text(2));
             return;
         }
         for (int i = 1; i < call.count(); i += 2) {

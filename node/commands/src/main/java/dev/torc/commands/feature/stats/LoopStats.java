@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /** The counters of all event loops. */
@@ -14,7 +15,9 @@ public final class LoopStats {
     private final Activity activity;
     private final List<CommandStats> all = new CopyOnWriteArrayList<>();
 
-    private final ToLongFunction<Rates.Metric> sums = metric -> metric.sum(all);
+    private final AtomicLong atReplicas = new AtomicLong();
+    private final ToLongFunction<Rates.Metric> sums =
+            metric -> metric == Rates.Metric.REPLICA_READS ? atReplicas.get() : metric.sum(all);
 
     private LoopStats(ServerState server) {
         this.server = server;
@@ -37,6 +40,11 @@ public final class LoopStats {
 
     public List<CommandStats> all() {
         return all;
+    }
+
+    /** Counts reads that this primary's replicas have answered. */
+    public void countAtReplicas(long reads) {
+        atReplicas.addAndGet(reads);
     }
 
     /** Takes INFO's samples that are due each tenth of a second. Called by one loop. */

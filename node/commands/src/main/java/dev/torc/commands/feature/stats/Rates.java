@@ -16,6 +16,8 @@ public final class Rates {
     /** Counters that are sampled. */
     public enum Metric {
         COMMANDS(CommandStats::callsSoFar),
+        /** Counted by {@link LoopStats}, because no loop of this server runs them. */
+        REPLICA_READS(_ -> 0),
         INPUT_BYTES(loop -> loop.traffic().inputBytes()),
         OUTPUT_BYTES(loop -> loop.traffic().outputBytes()),
         TURNS(loop -> loop.traffic().turns()),

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server.info;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.hosting.HostedSessions;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -72,8 +73,8 @@ public final class InfoCommand {
         InfoText out = call.client().hosted() == null
                 ? new InfoText()
                 : new InfoText(Map.of("redis_mode", "standalone", "cluster_enabled", 0));
-        String text = read(SECTIONS, new InfoSource(call.server(), call.nowMs()), wanted, out)
-                .toString();
+        InfoSource now = new InfoSource(call.server(), call.nowMs(), ProxyConnections.includes(call.client()));
+        String text = read(SECTIONS, now, wanted, out).toString();
         if (call.client().hosted() != null) {
             HostedSessions sessions = HostedSessions.of(call.server());
             text = PORT.matcher(text)
@@ -98,7 +99,7 @@ public final class InfoCommand {
 
     /** Returns all fields of all sections. */
     public static InfoText all(ServerState server, long nowMs) {
-        return read(SECTIONS, new InfoSource(server, nowMs), Set.of("all"), new InfoText());
+        return read(SECTIONS, new InfoSource(server, nowMs, false), Set.of("all"), new InfoText());
     }
 
     /**
@@ -111,7 +112,7 @@ public final class InfoCommand {
                 .filter(section -> !OF_KEYS.contains(section.name))
                 .map(section -> section.name.equals("server") ? SERVER_OF_PROXY : section)
                 .toList();
-        return read(sections, new InfoSource(server, server.wallMs()), wanted, new InfoText(own));
+        return read(sections, new InfoSource(server, server.wallMs(), false), wanted, new InfoText(own));
     }
 
     private static InfoText read(List<Section> sections, InfoSource now, Set<String> wanted, InfoText out) {

@@ -4,10 +4,14 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.settings.Settings;
 
-/** What the sections of INFO read from. */
-record InfoSource(ServerState server, long nowMs) {
+/**
+ * What the sections of INFO read from.
+ *
+ * @param addsReplicas whether the counters include the {@link ReplicaStats}
+ */
+record InfoSource(ServerState server, long nowMs, boolean addsReplicas) {
     Totals totals() {
-        return new Totals(server);
+        return new Totals(server, addsReplicas ? ReplicaStats.of(server) : ReplicaStats.NONE);
     }
 
     ServerProcess process() {

@@ -29,10 +29,11 @@ final class StatsSection {
         Replication.Counts copies = now.server().replication().counts();
         PubSub channels = PubSub.of(now.server());
         Tracking tracking = KeyWatch.of(now.server()).tracking();
+        double replicaRate = now.addsReplicas() ? rates.perSecond(Metric.REPLICA_READS) : 0;
         out.section("Stats");
         out.field("total_connections_received", now.server().clients().accepted())
                 .field("total_commands_processed", totals.calls())
-                .field("instantaneous_ops_per_sec", Math.round(rates.perSecond(Metric.COMMANDS)))
+                .field("instantaneous_ops_per_sec", Math.round(rates.perSecond(Metric.COMMANDS) + replicaRate))
                 .field("total_net_input_bytes", totals.traffic(LoopTraffic::inputBytes))
                 .field("total_net_output_bytes", totals.traffic(LoopTraffic::outputBytes))
                 .field("total_net_repl_input_bytes", copies.bytesIn())
@@ -56,8 +57,8 @@ final class StatsSection {
                 .field("evicted_scripts", activity.times(Activity.Event.SCRIPT_EVICTED))
                 .field("total_eviction_exceeded_time", 0)
                 .field("current_eviction_exceeded_time", 0)
-                .field("keyspace_hits", totals.overPartitions(PartitionStats::hits))
-                .field("keyspace_misses", totals.overPartitions(PartitionStats::misses))
+                .field("keyspace_hits", totals.hits())
+                .field("keyspace_misses", totals.misses())
                 .field("pubsub_channels", channels.count(Kind.CHANNEL))
                 .field("pubsub_patterns", channels.count(Kind.PATTERN))
                 .field("pubsubshard_channels", channels.count(Kind.SHARD_CHANNEL))

@@ -23,9 +23,15 @@ import org.HdrHistogram.Histogram;
  */
 public final class Totals {
     private final ServerState server;
+    private final ReplicaStats replicas;
 
     public Totals(ServerState server) {
+        this(server, ReplicaStats.NONE);
+    }
+
+    Totals(ServerState server, ReplicaStats replicas) {
         this.server = server;
+        this.replicas = replicas;
     }
 
     private long overLoops(ToLongFunction<CommandStats> counter) {
@@ -59,7 +65,7 @@ public final class Totals {
     }
 
     public long calls(CommandSpec spec) {
-        return overLoops(loop -> loop.calls(spec));
+        return overLoops(loop -> loop.calls(spec)) + replicas.calls(spec);
     }
 
     public long failed(CommandSpec spec) {
@@ -72,7 +78,7 @@ public final class Totals {
 
     /** Returns the microseconds spent in a command. */
     public long micros(CommandSpec spec) {
-        return overLoops(loop -> loop.nanos(spec)) / 1000;
+        return overLoops(loop -> loop.nanos(spec)) / 1000 + replicas.micros(spec);
     }
 
     /** Returns the calls of all commands. */
@@ -122,6 +128,14 @@ public final class Totals {
 
     // ---- keys
 
+    long hits() {
+        return overPartitions(PartitionStats::hits) + replicas.count(ReplicaStats.HITS);
+    }
+
+    long misses() {
+        return overPartitions(PartitionStats::misses) + replicas.count(ReplicaStats.MISSES);
+    }
+
     /** Returns how many keys all databases have. */
     public long keys() {
         Keyspace keyspace = server.keyspace();
@@ -142,6 +156,7 @@ public final class Totals {
         server.clients().resetCounters();
         Users.of(server).log().resetCounts();
         Activity.of(server).reset();
+        ReplicaStats.of(server).reset();
         server.persistence().resetCounters();
     }
 }
