@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import dev.torc.text.Plural;
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
@@ -14,14 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** The share of reads that each replica has answered itself since its start, and why it left the others. */
+/** The share of reads that each replica has answered itself since its first lease, and why it left the others. */
 final class LocalReadShares {
     private static final int ANSWER_MS = 3_000;
 
     record Replica(String address, boolean holdsLease, Map<Outcome, Long> counts) {
         String line() {
             long all = counts.values().stream().mapToLong(Long::longValue).sum();
-            StringJoiner shares = new StringJoiner(", ").setEmptyValue("none yet");
+            StringJoiner shares = new StringJoiner(", ", "", ", of " + Plural.of(all, "read")).setEmptyValue("none yet");
             for (Outcome outcome : Outcome.values()) {
                 long count = counts.getOrDefault(outcome, 0L);
                 if (count > 0) {

@@ -141,6 +141,11 @@ public final class LoopLog implements WriteLog {
     }
 
     @Override
+    public boolean hasSeenUnsafe() {
+        return !server.replication().gate().isSafe(seen);
+    }
+
+    @Override
     public void sawAll() {
         seen = Math.max(seen, endOfAll());
     }

@@ -25,6 +25,7 @@ final class SimulatedNode {
     private boolean cutOff;
     private Copy copy = Copy.CURRENT;
     private int reads;
+    private boolean holdsWriters;
     private boolean hasLocalReads;
     private String uncommittedKey = "";
 
@@ -76,6 +77,11 @@ final class SimulatedNode {
         down = true;
     }
 
+    /** Stops serving the connections that may write, as if their replies waited for a commit. */
+    void holdWriters() {
+        holdsWriters = true;
+    }
+
     void copy(Copy now) {
         copy = now;
     }
@@ -107,7 +113,7 @@ final class SimulatedNode {
         for (SimulatedLoop.Socket socket : List.copyOf(unread.keySet())) {
             if (socket.isClosed()) {
                 unread.remove(socket);
-            } else if (random.nextInt(3) > 0) {
+            } else if (random.nextInt(3) > 0 && (!holdsWriters || readOnly.contains(socket))) {
                 work(socket, true);
             }
         }

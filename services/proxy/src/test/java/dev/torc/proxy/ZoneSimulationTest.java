@@ -209,6 +209,20 @@ class ZoneSimulationTest {
         assertThat(primary.reads()).isEqualTo(2);
     }
 
+    @Test
+    void aReadAtANearbyPrimaryDoesNotWaitForOtherClientsWrites() {
+        primary.localReads("other");
+        proxy.moveTo(ClusterPlacement.of(List.of(new Range(0, 16_383, NodeAddress.of("127.0.0.1", 1), List.of()))).withZone());
+        readFor(500);
+        primary.holdWriters();
+        assertThat(read()).isLessThan(FAST_MS);
+
+        int before = primary.reads();
+        client.send("SET k v\r\nGET k\r\n".getBytes(ISO_8859_1));
+        stepOnly(primary);
+        assertThat(primary.reads()).as("a read behind its own client's write").isEqualTo(before);
+    }
+
     private void stepOnly(SimulatedNode node) {
         for (int i = 0; i < 300; i++) {
             loop.step();

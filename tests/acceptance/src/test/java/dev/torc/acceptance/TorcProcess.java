@@ -1,5 +1,6 @@
 package dev.torc.acceptance;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Directories;
@@ -82,6 +83,18 @@ public final class TorcProcess extends TestProcess {
         ProcessBuilder command = build.command(jvmFlags);
         command.command().addAll(arguments);
         command.command().addAll(more);
+        execute(command);
+    }
+
+    /** Like {@link #restart}, with clocks in libfaketime's notation. */
+    public void restartWithClock(String clock) throws IOException {
+        // The faketime program would fork, so that signals miss the server.
+        Process library = new ProcessBuilder("faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD").start();
+        ProcessBuilder command = Build.TODAY.command(jvmFlags);
+        command.command().addAll(arguments);
+        command.environment().put("LD_PRELOAD", new String(library.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        command.environment().put("FAKETIME", clock);
+        command.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "0"); // it makes the JVM's timed waits spin
         execute(command);
     }
 

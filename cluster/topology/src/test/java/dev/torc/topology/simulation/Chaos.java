@@ -54,6 +54,7 @@ final class Chaos {
         }
         world.asksToRelease = seed % 5 == 0;
         if (seed % 3 == 0) {
+            world.predatesReadLeases = id -> seed % 2 == 0 && world.random.nextInt(3) == 0;
             world.changeLocalReads(true);
             world.run(2 * SECOND);
             long offNanos = shape.nextLong(30 * SECOND);

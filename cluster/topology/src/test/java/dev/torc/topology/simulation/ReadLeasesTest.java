@@ -1,5 +1,7 @@
 package dev.torc.topology.simulation;
 
+import dev.torc.topology.Paths;
+import dev.torc.topology.Lease;
 import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -107,6 +109,43 @@ class ReadLeasesTest {
         world.await("a successor", 3 * SECOND, () -> near.replication.leads() || far.replication.leads());
 
         assertThat(stalledMillis(2 * SECOND)).isLessThan(400);
+    }
+
+    @Test
+    void aLeaseEndsInTimeOnASlowClock() {
+        primary.drift(1.05);
+        far.drift(0.95);
+        world.run(SECOND);
+        isolate(far);
+        world.await("the primary stops waiting", 2 * SECOND, () -> primary.replication.leases.holders() == 1);
+
+        assertThat(far.replication.leases.isHeld()).isFalse();
+    }
+
+    @Test
+    void driftBeyondTheStatedBoundCausesAStaleRead() {
+        primary.drift(3);
+        isolate(far);
+
+        assertThatThrownBy(() -> world.run(3 * SECOND)).hasMessageContaining("answers for key");
+    }
+
+    /** It would not outwait them as the next primary. */
+    @Test
+    void anOlderReplicaCannotBePromotedWhileLeasesLast() {
+        world.predatesReadLeases = near.id::equals;
+        world.kill(near.id);
+        world.run(2 * SECOND);
+        world.restart(near.id);
+        String older = world.running(near.id).local.process();
+        world.await("it is in sync", 5 * SECOND, () -> Lease.decode(world.coordination.newest(Paths.lease(SHARD)).value()).inSync().contains(older));
+        assertThat(far.replication.leases.isHeld()).isFalse();
+
+        world.predatesReadLeases = _ -> false;
+        world.request(SHARD, new Request(Request.Kind.FAILOVER, near.id));
+        world.await("it leads", 5 * SECOND, world.running(near.id).replication::leads);
+        world.run(2 * SECOND);
+        assertThat(far.read(0)).isFalse();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.torc.topology.simulation;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl;
@@ -39,6 +41,7 @@ final class Replication implements ShardControl {
     private final Journal journal;
     final ReadLeaseModel leases;
     private final Map<String, ReplicaProgress> connectedReplicas = new TreeMap<>();
+    private final Set<String> olderReplicas = new HashSet<>();
     private final Map<String, Long> promises = new TreeMap<>();
     private final Map<String, Runnable> parked = new TreeMap<>();
 
@@ -302,6 +305,9 @@ final class Replication implements ShardControl {
         int common = journal.commonPrefix(replica.replication.journal);
         int has = common < replica.replication.journal.length() ? common : replica.replication.journal.length();
         String process = replica.local.process();
+        if (replica.predatesReadLeases) {
+ olderReplicas.add(process);
+}
         long caughtUp = has == journal.length() ? Long.MAX_VALUE : journal.arrivedNanos(has) - 1;
         ReplicaProgress before =
                 connectedReplicas.put(process, new ReplicaProgress(process, has, caughtUp, times.echoNanos));
@@ -351,7 +357,7 @@ final class Replication implements ShardControl {
         heardNanos = node.nanos();
         gone = false;
         echoNanos = beat.sentNanos;
-        leases.heard(beat.hasLeases, beat.committed);
+        leases.heard(beat.hasLeases && !node.predatesReadLeases, beat.committed);
         watermark = beat.watermark == null ? watermark : beat.watermark;
         if (beat.asksForPromise && givesPromises) {
             promisedNanos = beat.sentNanos;
@@ -505,12 +511,17 @@ final class Replication implements ShardControl {
 
     @Override
     public boolean wantsReadLeases() {
-        return world.hasLocalReads.test(node.id);
+        // The managers' census of versions may lag without bound, so this counts only what the links have shown.
+        return hasLocalReads() && connectedReplicas.keySet().stream().noneMatch(olderReplicas::contains);
+    }
+
+    private boolean hasLocalReads() {
+        return !node.predatesReadLeases && world.hasLocalReads.test(node.id);
     }
 
     @Override
     public boolean expectsReadLeases() {
-        return wantsReadLeases() || leases.areAnnounced();
+        return hasLocalReads() || leases.areAnnounced();
     }
 
     @Override

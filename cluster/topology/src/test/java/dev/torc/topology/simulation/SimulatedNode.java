@@ -14,6 +14,7 @@ final class SimulatedNode extends SimulatedProcess {
     private static final long READ_NANOS = 70_000_000;
 
     final String id;
+    final boolean predatesReadLeases;
     final Replication replication;
     final Transfers transfers;
     final LocalNode local;
@@ -24,6 +25,7 @@ final class SimulatedNode extends SimulatedProcess {
     SimulatedNode(World world, String id, String host, Journal journal, long loadNanos) {
         super(world, id);
         this.id = id;
+        this.predatesReadLeases = world.predatesReadLeases.test(id);
         this.replication = new Replication(this, journal, loadNanos);
         this.transfers = new Transfers(this);
         Node self = new Node(id, wallMillis(), host, 6379, 0, "", world.hostname);

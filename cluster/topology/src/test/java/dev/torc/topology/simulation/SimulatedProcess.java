@@ -59,6 +59,7 @@ abstract class SimulatedProcess implements Clocks {
     private final boolean hasSleeplessClock;
 
     private boolean running = true;
+    private long offsetNanos = 1_000_000_000L;
     private long suspendedNanos;
     private long wallJumpMillis;
     private long jumpedNanos;
@@ -122,6 +123,13 @@ abstract class SimulatedProcess implements Clocks {
         rate *= factor;
     }
 
+    /** Sets how fast the monotonic clock runs from now on. */
+    void drift(double nextRate) {
+        long before = nanos();
+        rate = nextRate;
+        offsetNanos += before - nanos();
+    }
+
     void jumpWallClock(long millis) {
         if (!hasSleeplessClock) {
             wallJumpMillis += millis;
@@ -142,7 +150,7 @@ abstract class SimulatedProcess implements Clocks {
 
     @Override
     public long nanos() {
-        return 1_000_000_000L + (long) ((events.now() - bornNanos - suspendedNanos) * rate);
+        return offsetNanos + (long) ((events.now() - bornNanos - suspendedNanos) * rate);
     }
 
     @Override

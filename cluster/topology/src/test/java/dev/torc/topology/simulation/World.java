@@ -86,6 +86,9 @@ final class World {
     /** Chooses the nodes whose setting {@code local-reads} is on. */
     Predicate<String> hasLocalReads = id -> false;
 
+    /** Chooses the processes that start from now on with a version before read leases. */
+    Predicate<String> predatesReadLeases = id -> false;
+
     ReadLeaseModel.@Nullable Rule removedRule;
 
     /** The places of the nodes that start from now on, by id. */

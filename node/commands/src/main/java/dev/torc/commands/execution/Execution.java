@@ -437,6 +437,9 @@ final class Execution {
         for (int i = 0; i < keys.count(); i++) {
             log.saw(call.hash(keys.position(i)));
         }
+        if (spec.isReadonly() && log.hasReadLeases() && log.hasSeenUnsafe()) {
+            leased.countWaitAtPrimary();
+        }
     }
 
     private boolean mayShowAnyKey(CommandSpec spec) {

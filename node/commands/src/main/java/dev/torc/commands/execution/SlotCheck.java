@@ -265,11 +265,17 @@ final class SlotCheck implements AdmissionCheck {
             }
         }
         boolean readsAtReplica = call.client().readOnly() && !call.spec().isWrite() && view.has(slot);
-        if (view.leads(slot)
-                || readsAtReplica
-                        && !call.server().replication().isTooOldForReads(slot, call.nowMs())
-                        && LeasedReads.of(call).admits()) {
+        if (view.leads(slot)) {
             return Verdict.RUN;
+        }
+        if (readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs())) {
+            LeasedReads leased = LeasedReads.of(call);
+            if (leased.admits()) {
+                return Verdict.RUN;
+            }
+            if (call.spec().isReadonly() && call.client().transaction() == null) {
+                return refuse(leased.redirect(view, slot));
+            }
         }
         handOvers.redirected(call.client(), view);
         ClusterEndpoints endpoints = new ClusterEndpoints(settings, call.client());

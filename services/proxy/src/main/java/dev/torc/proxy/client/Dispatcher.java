@@ -493,14 +493,15 @@ final class Dispatcher {
         }
         NodeAddress node = term == null ? request.redirect : term.node();
         boolean fromReplica = false;
+        NodeAddress reader = null;
         if (node == null) {
             Shard shard = shard(client, request.group);
             if (shard == null) {
                 return "no node serves hash slot " + request.group;
             }
-            NodeAddress replica = loop.replicaReads().replicaFor(client, request, shard, address, length, loop.nowNs());
-            fromReplica = replica != null;
-            node = replica != null ? replica : shard.primary();
+            reader = loop.replicaReads().readerFor(client, request, shard, address, length, loop.nowNs());
+            node = reader != null ? reader : shard.primary();
+            fromReplica = !node.equals(shard.primary());
             NodeAddress other = client.links().isDoubtful(node) ? standIn(request, address) : null;
             if (other != null) {
                 client.links().shared(node, client.linkKind()); // opening the connection shows when the node is back
@@ -508,10 +509,10 @@ final class Dispatcher {
             }
         }
         request.replica = fromReplica ? node : null;
-        if (!fromReplica && request.place == ReadOrder.Place.READ_AT_REPLICA) {
+        if (reader == null && request.place == ReadOrder.Place.READ_AT_REPLICA) {
             request.moveTo(ReadOrder.Place.READ_AT_PRIMARY);
         }
-        int kind = request.isControl ? LinkKind.of(false, false, 0) : client.linkKind(fromReplica);
+        int kind = request.isControl ? LinkKind.of(false, false, 0) : client.linkKind(reader != null);
         if (request.reads != null) {
             kind = LinkKind.reading(kind, request.reads);
         }

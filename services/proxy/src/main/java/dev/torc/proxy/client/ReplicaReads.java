@@ -73,15 +73,16 @@ final class ReplicaReads {
     }
 
     /**
-     * Returns the replica that takes a request, or null if it is for the primary.
+     * Returns the node whose READONLY connection takes a request, or null if it goes where writes go. With local reads, that may be the primary, because on the writers' connection a read would wait for their commits.
      *
      * @param address where the request's bytes are, for a trial
      */
-    @Nullable NodeAddress replicaFor(Client client, ClientRequest request, Shard shard, long address, int length, long nowNs) {
+    @Nullable NodeAddress readerFor(Client client, ClientRequest request, Shard shard, long address, int length, long nowNs) {
         boolean isInZone = !shard.reader().equals(shard.primary());
         NodeAddress replica = isInZone || view == null ? shard.reader() : nearest.of(shard, view);
+        boolean mayReadLocally = isInZone || view != null || client.loop().placement().hasZone();
         if (!request.readOnly
-                || replica.equals(shard.primary())
+                || !mayReadLocally
                 || client.tracking().isOn()) {
             return null;
         }
@@ -116,7 +117,6 @@ final class ReplicaReads {
         if (consistency == Consistency.MAY_BE_STALE && allowsStale) {
             return Place.ANYWHERE;
         }
-        // An unsupported read would get MOVED, which makes all clients avoid the replica.
         boolean needsPrimary = consistency != Consistency.LINEARIZABLE && !allowsStale
                 || request.attempts > 0
                 || client.transaction().isWatching()

@@ -15,10 +15,12 @@ public final class ClusterPlacement implements Placement {
     private final @Nullable Shard[] bySlot;
     private final List<Shard> shards;
     private final boolean isUndivided;
+    private final boolean hasZone;
     private final @Nullable Shard channelShard;
 
     private ClusterPlacement(
-            @Nullable Shard[] bySlot, List<Shard> shards, boolean isUndivided, @Nullable Shard channelShard) {
+            @Nullable Shard[] bySlot, List<Shard> shards, boolean isUndivided, @Nullable Shard channelShard, boolean hasZone) {
+        this.hasZone = hasZone;
         this.channelShard = channelShard;
         this.isUndivided = isUndivided;
         this.bySlot = bySlot;
@@ -47,12 +49,22 @@ public final class ClusterPlacement implements Placement {
                     range.primary, primary -> new Shard(range.first, primary, range.replicas, range.reader));
             Arrays.fill(bySlot, range.first, range.last + 1, shard);
         }
-        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()), false, null);
+        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()), false, null, false);
     }
 
     /** Returns this placement for a cluster whose only shard accepts keys of any slots together. */
     ClusterPlacement undivided() {
-        return new ClusterPlacement(bySlot, shards, true, channelShard);
+        return new ClusterPlacement(bySlot, shards, true, channelShard, hasZone);
+    }
+
+    /** Returns this placement for a proxy with a zone. */
+    public ClusterPlacement withZone() {
+        return new ClusterPlacement(bySlot, shards, isUndivided, channelShard, true);
+    }
+
+    @Override
+    public boolean hasZone() {
+        return hasZone;
     }
 
     /** Returns this placement with the channels at a primary, if that has slots. */
@@ -64,7 +76,7 @@ public final class ClusterPlacement implements Placement {
                 shards.stream()
                         .filter(shard -> shard.primary().equals(primary))
                         .findAny()
-                        .orElse(null));
+                        .orElse(null), hasZone);
     }
 
     @Override
@@ -106,6 +118,7 @@ public final class ClusterPlacement implements Placement {
     public boolean equals(@Nullable Object other) {
         return other instanceof ClusterPlacement that
                 && isUndivided == that.isUndivided
+ && hasZone == that.hasZone
                 && Objects.equals(channelShard, that.channelShard)
                 && Arrays.equals(bySlot, that.bySlot);
     }

@@ -57,6 +57,11 @@ public interface Placement {
         return null;
     }
 
+    /** Whether the shards' readers were chosen by a zone. */
+    default boolean hasZone() {
+        return false;
+    }
+
     /** Whether any key can have a {@link #former} server. */
     default boolean hasFormer() {
         return false;

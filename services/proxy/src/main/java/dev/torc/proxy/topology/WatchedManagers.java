@@ -156,6 +156,7 @@ public final class WatchedManagers implements TopologySource {
             }
         }
         ClusterPlacement found = ClusterPlacement.of(ranges);
+        found = zone == null ? found : found.withZone();
         if (!ranges.isEmpty() && found.shards().size() <= COUNTED_SHARDS_MAX) {
             found = found.withChannelsAt(ranges.getFirst().primary());
         }

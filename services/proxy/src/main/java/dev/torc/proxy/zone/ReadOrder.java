@@ -10,6 +10,7 @@ public final class ReadOrder {
         ANYWHERE,
         /** A write, or a read that the replica cannot take. Later reads follow it. */
         NEEDS_PRIMARY,
+        /** A read on a READONLY connection, which may also lead to a nearby primary. */
         READ_AT_REPLICA,
         /** A read that has followed another request. Later reads wait for it, so that they return to the replica. */
         READ_AT_PRIMARY

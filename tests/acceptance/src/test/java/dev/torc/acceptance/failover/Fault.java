@@ -1,5 +1,8 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.peers.Directories;
+import dev.torc.acceptance.Build;
+import java.util.EnumSet;
 import dev.torc.acceptance.TorcProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +130,52 @@ enum Fault {
             at.cluster.requestFailover(at.shard);
             return () -> {};
         }
+    },
+    REPLICA_CUT_FROM_PRIMARY {
+        @Override
+        Repair begin(Scene at) {
+            at.cluster.network().cut(TestCluster.nodeName(at.primary()), TestCluster.nodeName(at.replica()));
+            return at.cluster.network()::heal;
+        }
+    },
+    LOCAL_READS_TURNED_OFF {
+        @Override
+        Repair begin(Scene at) {
+            at.cluster.configure("local-reads", "no");
+            return () -> at.cluster.configure("local-reads", "yes");
+        }
+    },
+    /** The replica's clocks are a minute behind and 10% slow until its next start, and it must time its lease alone. */
+    SLOW_REPLICA_CLOCK {
+        @Override
+        Repair begin(Scene at) throws Exception {
+            at.cluster.node(at.replica()).restartWithClock("-60s x0.9");
+            TorcProcess.await("a read lease").until(() -> at.cluster.node(at.replica()).info("read_lease_held").equals("1"));
+            return REPLICA_CUT_FROM_PRIMARY.begin(at);
+        }
+    },
+    /** The replica goes back to the last release without local reads, and becomes the primary. */
+    OLDER_NODE {
+        @Override
+        Repair begin(Scene at) throws Exception {
+            TorcProcess node = at.cluster.node(at.replica());
+            node.kill();
+            Directories.delete(at.cluster.disk(at.replica()).path().resolve("appendonlydir"));
+            node.start(Build.FIFTH);
+            at.cluster.awaitComplete();
+            at.cluster.failOver(at.shard);
+            return () -> node.launch(Build.TODAY);
+        }
     };
+
+    /** The faults that concern any cluster, and that can be combined. The others test local reads. */
+    static final List<Fault> GENERAL = List.copyOf(EnumSet.range(PRIMARY_KILLED, PLANNED_FAILOVER));
+
+    /** Whether it loses no write even with asynchronous replication. */
+    boolean sparesPrimary() {
+        return this == REPLICA_KILLED || this == REPLICA_STOPPED || this == SLOTS_MOVE
+                || EnumSet.range(PLANNED_FAILOVER, SLOW_REPLICA_CLOCK).contains(this);
+    }
 
     interface Repair {
         void run() throws Exception;

@@ -30,6 +30,7 @@ final class FaultRounds implements AutoCloseable {
     private static final Pattern LOCAL_READS = Pattern.compile("\ntorc_local_reads_served_total (\\d+)");
 
     private final boolean isStrict;
+    private final boolean hasLocalReads;
     private final Random random;
     private final TestCluster cluster;
     private final List<String> wrong = new ArrayList<>();
@@ -40,23 +41,26 @@ final class FaultRounds implements AutoCloseable {
     /** @param isStrict whether writes wait for a replica and for the disks, so that nothing may be lost */
     FaultRounds(Path home, boolean isStrict, boolean hasLocalReads, long seed) throws Exception {
         this.isStrict = isStrict;
+        this.hasLocalReads = hasLocalReads;
         this.random = new Random(seed);
         System.out.println(
                 "Faults with -Dtorc.seed=" + seed + (isStrict ? ", replicas acknowledge" : ", asynchronous"));
         List<String> settings = new ArrayList<>(List.of(LargeWrites.SMALL_BACKLOG));
+if (!hasLocalReads) { // an older node lacks this setting
         settings.addAll(List.of("--compression", isStrict ? "forced" : "yes"));
+}
         if (isStrict) {
             settings.addAll(List.of("--min-replicas-to-ack", "1", "--appendfsync", "always"));
         }
-        if (hasLocalReads) {
-            settings.addAll(List.of("--local-reads", "yes"));
-        }
         cluster = new TestCluster(home, SHAPE, settings.toArray(String[]::new));
+ if (hasLocalReads) {
+ cluster.configure("local-reads", "yes");
+}
     }
 
     /** Each fault alone, in a random order. */
     void playEach() throws Exception {
-        List<Fault> all = new ArrayList<>(List.of(Fault.values()));
+        List<Fault> all = new ArrayList<>(Fault.GENERAL);
         Collections.shuffle(all, random);
         for (Fault fault : all) {
             play(List.of(fault));
@@ -64,14 +68,17 @@ final class FaultRounds implements AutoCloseable {
     }
 
     void playPair() throws Exception {
-        Fault[] all = Fault.values();
+        Fault[] all = Fault.GENERAL.toArray(Fault[]::new);
         play(List.of(all[random.nextInt(all.length)], all[random.nextInt(all.length)]));
     }
 
-    private void play(List<Fault> faults) throws Exception {
+    void play(List<Fault> faults) throws Exception {
         rounds++;
+        if (hasLocalReads) { // this wait would hide a missing wait for the lease holders
+            cluster.configure("min-replicas-to-ack", faults.stream().allMatch(Fault::sparesPrimary) ? "0" : "1");
+        }
         List<String> story = new ArrayList<>();
-        try (Histories histories = new Histories(cluster, "r" + rounds + (isStrict ? "s" : "a"), random);
+        try (Histories histories = new Histories(cluster, "r" + rounds + (isStrict ? "s" : "a"), random, hasLocalReads);
                 LargeWrites large = new LargeWrites(cluster, rounds)) {
             histories.awaitSuccess();
             awaitLocalReads();
@@ -97,6 +104,7 @@ final class FaultRounds implements AutoCloseable {
             }
             cluster.awaitComplete();
             histories.awaitSuccess();
+            awaitLocalReads();
             histories.stop();
             large.stop();
             cluster.awaitEqualData();
@@ -106,10 +114,12 @@ final class FaultRounds implements AutoCloseable {
     }
 
     /** Fails unless replicas serve reads, so that each round's faults meet valid leases. */
-    private void awaitLocalReads() throws IOException {
-        if (cluster.hasLocalReads()) {
-            long before = localReads();
-            TestCluster.await("replicas serve reads").until(() -> localReads() > before);
+    private void awaitLocalReads() {
+        if (hasLocalReads) {
+            TestCluster.await("replicas serve reads").until(() -> {
+long before = localReads();
+return localReads() > before;
+});
         }
     }
 

@@ -29,6 +29,7 @@ final class Histories implements AutoCloseable {
 
     private final TestCluster cluster;
     private final String name;
+    private final boolean readsAnywhere;
     private final long startNs = System.nanoTime();
     private final AtomicLong values = new AtomicLong();
     private final Map<String, List<Operation>> operations = new ConcurrentHashMap<>();
@@ -39,6 +40,11 @@ final class Histories implements AutoCloseable {
 
     /** Begins. @param name of the keys, which nobody else uses */
     Histories(TestCluster cluster, String name, Random random) {
+        this(cluster, name, random, false);
+    }
+
+    Histories(TestCluster cluster, String name, Random random, boolean readsAnywhere) {
+        this.readsAnywhere = readsAnywhere;
         this.cluster = cluster;
         this.name = name;
         for (int i = 0; i < KEYS; i++) {
@@ -63,7 +69,7 @@ final class Histories implements AutoCloseable {
 
     private void run(Random random, int timeoutMs) {
         try (RedirectedConnections connections = new RedirectedConnections(cluster.clientPorts(), timeoutMs, random)) {
-            connections.readAnywhere(cluster.hasLocalReads());
+            connections.readAnywhere(readsAnywhere);
             while (!stopped) {
                 TimeUnit.MICROSECONDS.sleep(random.nextLong(2 * PAUSE_US));
                 String key = key(random.nextInt(KEYS));

@@ -1,5 +1,8 @@
 package dev.torc.acceptance.failover;
 
+import org.junit.jupiter.api.Timeout;
+import dev.torc.peers.Programs;
+import dev.torc.acceptance.Build;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
@@ -67,7 +70,7 @@ class RandomFaultsTest {
         }
         if (PAIRS > 0) {
             String faults =
-                    Arrays.stream(Fault.values()).map(fault -> "- " + fault).collect(Collectors.joining("\n"));
+                    Fault.GENERAL.stream().map(fault -> "- " + fault).collect(Collectors.joining("\n"));
             String text =
                     String.format(Locale.ROOT, TEXT, LocalDate.now(), seed, PAIRS, faults, String.join("\n", rows));
             Report.write("Random faults", text);
@@ -75,15 +78,22 @@ class RandomFaultsTest {
         assertThat(wrong).isEmpty();
     }
 
+    /** Plays each fault alone, and then pairs. {@code -Dtorc.only='older node|.*clock'} selects single faults. */
     @Nightly
     @Test
+    @Timeout(3600)
     void readsAtAllNodesAreLinearizableWithLocalReads(@TempDir Path home) throws Exception {
+        Build.assumeHistory();
+        Programs.require("faketime", "faketime");
         long seed = Long.getLong("torc.seed", PAIRS == 0 ? SHORT_SEED : System.nanoTime());
+        String only = System.getProperty("torc.only");
         try (FaultRounds faults = new FaultRounds(home, true, true, seed)) {
-            if (PAIRS > 0) {
-                faults.playEach();
+            for (Fault fault : Fault.values()) {
+                if (only == null || fault.toString().matches(only)) {
+                    faults.play(List.of(fault));
+                }
             }
-            for (int i = 0; i < Math.max(PAIRS, 2); i++) {
+            for (int i = 0; only == null && i < Math.max(PAIRS, 2); i++) {
                 faults.playPair();
             }
             System.out.println(faults.row());

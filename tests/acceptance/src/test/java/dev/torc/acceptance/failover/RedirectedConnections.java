@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -69,6 +70,9 @@ final class RedirectedConnections implements AutoCloseable {
 
     private @Nullable RespReply callAt(int port, String... command) {
         try {
+            if (readsAnywhere && random.nextInt(100) == 0 && open.remove(port) instanceof Open old) {
+                old.connection.close(); // the next connection learns whether the setting is back on
+            }
             Open node = open.get(port);
             if (node == null) {
                 node = connect(port);
@@ -86,11 +90,18 @@ final class RedirectedConnections implements AutoCloseable {
         }
     }
 
+    /** Without the promise that a proxy gets, a replica's reads may be stale: it is older, or has the setting off. */
+    private static boolean allowLocalReads(RespConnection connection) {
+        return connection.call("READONLY").kind() == '+'
+                && (connection.call("CLIENT", "CAPA", "proxy-reads-exact").text().equals(ProxyConnections.LOCAL_READS)
+                        || connection.call("READWRITE").kind() == '+');
+    }
+
     private Open connect(int port) throws IOException {
         RespConnection connection = new RespConnection(TestCluster.HOST, port, timeoutMs);
         String info = connection.call("INFO", "server").text();
         int from = info.indexOf("run_id:");
-        if (from < 0 || readsAnywhere && connection.call("READONLY").kind() != '+') {
+        if (from < 0 || readsAnywhere && !allowLocalReads(connection)) {
             connection.close();
             throw new IOException("port " + port + " does not answer");
         }

@@ -265,8 +265,9 @@ public class TestCluster implements AutoCloseable {
 
     // ---- faults
 
-    boolean hasLocalReads() {
-        return settings.contains("--local-reads");
+    /** Changes a setting on all nodes. */
+    void configure(String name, String value) {
+        await(name + " " + value).ignoreExceptions().until(() -> !node(primary()).call("TORC", "CONFIG", "SET", name, value).isError());
     }
 
     Shape shape() {

@@ -99,7 +99,7 @@ final class Client {
 
     /** Returns where a step goes again after an error. Each change of a cluster's topology voids the token. */
     private Optional<Server> nextServer(String error, Server last) {
-        if (error.startsWith("MOVED ")) {
+        if (error.startsWith("MOVED ") || error.startsWith("ASK ")) {
             return Optional.of(serverAtPort.apply(Integer.parseInt(error.substring(error.lastIndexOf(':') + 1))));
         }
         Server next = nextPrimary;

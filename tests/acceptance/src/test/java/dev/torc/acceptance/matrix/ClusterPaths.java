@@ -144,6 +144,27 @@ final class ClusterPaths {
         return Arrival.at(replica);
     }
 
+    /** Clients read at a replica right after their writes. */
+    static Arrival localReads(Play play) throws Exception {
+        Cluster cluster = Cluster.start(play, 1);
+        Server first = cluster.node();
+        Server second = cluster.node();
+        cluster.awaitNode("REPLICA");
+        boolean isFirst = first.info("replication", "role").equals("master");
+        Server primary = play.fill(whenServing(isFirst ? first : second));
+        Server replica = isFirst ? second : first;
+        primary.expect("TORC CONFIG SET local-reads yes");
+        replica.expect("READONLY");
+        replica.await("replication", "read_lease_held", "1");
+        play.write(primary, 1);
+        play.keep(() -> {
+            if (replica.info("replication", "local_reads_served").equals("0")) {
+                throw new IllegalStateException("the replica has redirected every read");
+            }
+        });
+        return new Arrival(primary, replica);
+    }
+
     static Arrival backup(Play play) throws Exception {
         Server source = Cluster.start(play, 0).node();
         Server target = Cluster.start(play, 0).node();

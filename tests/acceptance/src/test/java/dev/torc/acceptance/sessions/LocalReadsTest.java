@@ -1,5 +1,7 @@
 package dev.torc.acceptance.sessions;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import dev.torc.peers.Effort;
 import static dev.torc.acceptance.sessions.SessionCluster.await;
 import static dev.torc.acceptance.sessions.SessionsTest.post;
 import static dev.torc.acceptance.sessions.SessionsTest.read;
@@ -113,7 +115,7 @@ class LocalReadsTest {
 
     /** Each observer would hear of the write while the cut-off replica still has its lease and the old value. */
     @ParameterizedTest
-    @ValueSource(strings = {"BLPOP queue 0", "SUBSCRIBE news", "SUBSCRIBE __keyspace@0__:job", "GET job"})
+    @MethodSource("observations")
     void noClientObservesAWriteThatALeaseHolderLacks(String observing) throws IOException {
         say(primary, "SET job old; DEL queue");
         RespConnection observer = connect(cluster.primary().node().port());
@@ -130,6 +132,30 @@ class LocalReadsTest {
                 assertThat(read(observer, 1)).startsWith("*");
             }
         });
+    }
+
+    static List<String> observations() {
+        List<String> all = List.of("BLPOP queue 0", "SUBSCRIBE news", "GET job", "SUBSCRIBE __keyspace@0__:job");
+        return Effort.of(all.subList(0, 3), all);
+    }
+
+    @ParameterizedTest
+    @MethodSource("invalidations")
+    void anInvalidationWaitsForALeaseHolderThatIsCutOff(String invalidation) throws IOException {
+        say(primary, "SET gone 1; TAG gone t");
+        awaitLocalRead("gone", "1");
+        cluster.primary().network().pause();
+        try {
+            assertThat(say(primary, invalidation)).doesNotStartWith("-");
+            assertThat(say(replica, "GET gone")).startsWith("-ASK ");
+        } finally {
+            cluster.primary().network().resume();
+        }
+        cluster.failOver();
+    }
+
+    static List<String> invalidations() {
+        return Effort.of(List.of("INVALIDATE TAG t"), List.of("INVALIDATE TAG t", "INVALIDATE MATCH go*", "FLUSHALL", "PEXPIRE gone 1"));
     }
 
     /** Cuts the replica off, writes, and reads there as soon as a client has observed the write. */
@@ -325,6 +351,22 @@ class LocalReadsTest {
         awaitLocalRead(key, "9");
         port.callAll(Collections.nCopies(50, List.of("BITCOUNT", key)));
         await().until(() -> say(port, "INFO commandstats").contains("cmdstat_bitcount:calls=50,"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HSCAN h 0", "XREAD STREAMS s 0", "EVAL_RO return 1 k", "OBJECT ENCODING k"})
+    void aReadThatOnlyThePrimaryCanAnswerGetsAsk(String command) {
+        assertThat(say(replica, command)).startsWith("-ASK ");
+    }
+
+    @Test
+    void thePrimaryCountsReadsThatWaitForACommit() {
+        long before = info(primary, "replication", "local_reads_waited:");
+
+        await().until(() -> {
+            say(primary, "SET waited 1; GET waited");
+            return info(primary, "replication", "local_reads_waited:") > before;
+        });
     }
 
     @Test

@@ -59,6 +59,11 @@ public interface WriteLog {
     /** Notes that a command's reply may tell of any key, also by leaving it out. */
     default void sawAll() {}
 
+    /** Whether this turn's replies tell of a change that is not safe yet. */
+    default boolean hasSeenUnsafe() {
+        return false;
+    }
+
     /** Whether replicas answer linearizable reads, so that even indirect signs of a write must wait for them. */
     default boolean hasReadLeases() {
         return false;

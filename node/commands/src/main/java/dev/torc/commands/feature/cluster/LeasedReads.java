@@ -121,7 +121,7 @@ public final class LeasedReads {
         reads.counter(outcome == Outcome.SERVED && last != null ? Outcome.WAITED : outcome)
                 .increment();
         if (outcome != Outcome.SERVED) {
-            redirect(view);
+call.reply().error(redirect(view, homeOf(call.key(call.keys().position(0), key))));
         }
         return outcome == Outcome.SERVED;
     }
@@ -164,15 +164,18 @@ public final class LeasedReads {
         return reads.waiting().await(wait, isCommitted);
     }
 
-    /** ASK redirects this request alone, whereas MOVED makes clients reload the topology. */
-    private void redirect(ClusterView view) {
-        int slot = homeOf(call.key(call.keys().position(0), key));
-        if (view.owner(slot) instanceof ClusterView.Shard shard) {
-            ClusterEndpoints endpoints = new ClusterEndpoints(server.settings().cluster, call.client());
-            String host = Objects.requireNonNullElse(endpoints.host(shard.primary()), "");
-            call.reply().error("ASK " + slot + " " + host + ":" + endpoints.port(shard.primary()));
-        } else {
-            call.reply().error(Errors.SLOT_NOT_SERVED);
+    /** Returns an ASK error. After MOVED, clients would reload the topology and choose a replica again. */
+    public String redirect(ClusterView view, int slot) {
+        if (!(view.owner(slot) instanceof ClusterView.Shard shard)) {
+            return Errors.SLOT_NOT_SERVED.text();
         }
+        ClusterEndpoints endpoints = new ClusterEndpoints(server.settings().cluster, call.client());
+        String host = Objects.requireNonNullElse(endpoints.host(shard.primary()), "");
+        return "ASK " + slot + " " + host + ":" + endpoints.port(shard.primary());
+    }
+
+    /** Counts a read whose reply this primary holds until a commit. */
+    public void countWaitAtPrimary() {
+        reads.countWaitAtPrimary();
     }
 }

@@ -39,7 +39,7 @@ public final class LocalReads {
     /** What became of a read at a replica's machine. */
     public enum Outcome {
         SERVED("Reads that this replica answered immediately"),
-        WAITED("Reads that this replica answered after waiting for a commit"),
+        WAITED("Reads that this node answered after waiting for a commit"),
         NO_LEASE("Reads sent to the primary because this replica had no read lease"),
         UNCOMMITTED("Reads sent to the primary because their key was being written"),
         EXPIRING("Reads sent to the primary because their key was about to expire"),
@@ -75,6 +75,9 @@ public final class LocalReads {
 
     private volatile long linkEndedNs;
     private volatile long watermarkNs;
+
+    /** False until the first lease since this node started or led. What it has counted before would distort the shares. */
+    private volatile boolean countsAsReplica;
 
     /** The proxies' clients that have sent MONITOR. */
     private final Set<Client> monitors = ConcurrentHashMap.newKeySet();
@@ -144,6 +147,10 @@ public final class LocalReads {
     /** Takes the lease of a watermark, with a deadline for the monotonic clock and for the boot-time clock. */
     public void hold(long asOfNs, long topologyEpoch, long untilNs, long untilBootTimeMs) {
         if (copy instanceof LeasedCopy current) {
+            if (!countsAsReplica) {
+                countsAsReplica = true;
+                resetCounters();
+            }
             current.hold(asOfNs, topologyEpoch, untilNs, server.wallMs() + untilBootTimeMs - server.bootTimeMs());
         }
     }
@@ -203,6 +210,15 @@ public final class LocalReads {
 
     WaitList waiting() {
         return waiting;
+    }
+
+    void countWaitAtPrimary() {
+        countsAsReplica = false;
+        counter(Outcome.WAITED).increment();
+    }
+
+    public void resetCounters() {
+        counts.values().forEach(LongAdder::reset);
     }
 
     public LongAdder counter(Outcome outcome) {

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.server.info;
 
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.Activity;
@@ -157,6 +158,7 @@ public final class Totals {
         Users.of(server).log().resetCounts();
         Activity.of(server).reset();
         ReplicaStats.of(server).reset();
+        LocalReads.of(server).resetCounters();
         server.persistence().resetCounters();
     }
 }
