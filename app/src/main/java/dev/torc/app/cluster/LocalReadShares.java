@@ -1,12 +1,12 @@
 package dev.torc.app.cluster;
 
-import dev.torc.text.Plural;
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.Work;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.terminal.Json;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
@@ -22,7 +22,8 @@ final class LocalReadShares {
     record Replica(String address, boolean holdsLease, Map<Outcome, Long> counts) {
         String line() {
             long all = counts.values().stream().mapToLong(Long::longValue).sum();
-            StringJoiner shares = new StringJoiner(", ", "", ", of " + Plural.of(all, "read")).setEmptyValue("none yet");
+            StringJoiner shares =
+                    new StringJoiner(", ", "", ", of " + Plural.of(all, "read")).setEmptyValue("none yet");
             for (Outcome outcome : Outcome.values()) {
                 long count = counts.getOrDefault(outcome, 0L);
                 if (count > 0) {

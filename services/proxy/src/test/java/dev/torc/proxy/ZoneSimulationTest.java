@@ -212,7 +212,8 @@ class ZoneSimulationTest {
     @Test
     void aReadAtANearbyPrimaryDoesNotWaitForOtherClientsWrites() {
         primary.localReads("other");
-        proxy.moveTo(ClusterPlacement.of(List.of(new Range(0, 16_383, NodeAddress.of("127.0.0.1", 1), List.of()))).withZone());
+        proxy.moveTo(ClusterPlacement.of(List.of(new Range(0, 16_383, NodeAddress.of("127.0.0.1", 1), List.of())))
+                .withZone());
         readFor(500);
         primary.holdWriters();
         assertThat(read()).isLessThan(FAST_MS);

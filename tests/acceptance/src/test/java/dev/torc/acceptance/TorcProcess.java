@@ -1,12 +1,12 @@
 package dev.torc.acceptance;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Directories;
 import dev.torc.peers.Patience;
 import dev.torc.peers.TestProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,7 +92,8 @@ public final class TorcProcess extends TestProcess {
         Process library = new ProcessBuilder("faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD").start();
         ProcessBuilder command = Build.TODAY.command(jvmFlags);
         command.command().addAll(arguments);
-        command.environment().put("LD_PRELOAD", new String(library.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        command.environment()
+                .put("LD_PRELOAD", new String(library.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
         command.environment().put("FAKETIME", clock);
         command.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "0"); // it makes the JVM's timed waits spin
         execute(command);

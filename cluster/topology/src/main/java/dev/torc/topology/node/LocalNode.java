@@ -452,6 +452,10 @@ public final class LocalNode {
         return found == null ? List.of() : found.replicas();
     }
 
+    void log(String text) {
+        log.accept(text);
+    }
+
     InheritedLeases inheritedLeases() {
         return inheritedLeases;
     }

@@ -92,7 +92,7 @@ final class PrimaryRole implements Role {
                 granted.inSync(),
                 Math.max(promisedUntilNanos, node.clocks().nanos()));
         this.moves = new SlotMoves(node, shard, epoch);
-        this.readLeases = new ReadGrantor(control, node.inheritedLeases(), inSync);
+        this.readLeases = new ReadGrantor(control, node.inheritedLeases(), inSync, node::log);
     }
 
     /** Returns when the last promise of this node ends. Its former process may have given one just before its end. */
@@ -138,7 +138,8 @@ final class PrimaryRole implements Role {
         inSync.excuse(Math.max(control.scriptNanos(), stalledNanos));
         inSync.observe(
                 connectedReplicas,
-                process -> InSyncList.isEligible(process, shard, inSync.listed(), node.topology()),
+                process -> InSyncList.isEligible(process, shard, inSync.listed(), node.topology())
+                        && (inSync.isListed(process) || readLeases.allowsNewSuccessors()),
                 confirmedOffset,
                 nowNanos);
         if (!busy) {

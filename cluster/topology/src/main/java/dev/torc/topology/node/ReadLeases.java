@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Decides which replicas hold a read lease from this primary. Each holder delays every write by its own lag, so a lease
@@ -20,15 +21,28 @@ final class ReadLeases {
     private static final long GRANT_LAG_NANOS = 300_000_000;
     private static final long RENEWAL_LAG_NANOS = 500_000_000;
     private static final long MIN_BAR_NANOS = 4_000_000_000L;
-
-    /** The longest bar, which is also the time without a lapse after which earlier ones are forgotten. */
     private static final long MAX_BAR_NANOS = 64_000_000_000L;
+
+    /** After this time without a lapse, earlier ones are forgotten. */
+    private static final long PROBATION_NANOS = 30_000_000_000L;
 
     private record Bar(long untilNanos, long nextNanos) {}
 
     private final Map<String, Long> untilByProcess = new HashMap<>();
     private final Map<String, Bar> barsByNode = new HashMap<>();
     private final Set<String> renewed = new HashSet<>();
+    private final Consumer<String> log;
+    private long renewedNanos;
+    private long excusedUntilNanos;
+
+    ReadLeases(Consumer<String> log) {
+        this.log = log;
+    }
+
+    /** Notes that the primary itself delays its links, so that no replica is to blame for the next lapses. */
+    void excuse(long now) {
+        excusedUntilNanos = now + RENEWAL_LAG_NANOS;
+    }
 
     /**
      * Grants, renews and expires leases.
@@ -38,12 +52,18 @@ final class ReadLeases {
      * @return the holders' processes, with their leases' expiry
      */
     Map<String, Long> renew(List<ReplicaProgress> candidates, long limitNanos, long now) {
+        boolean allLag = renewed.size() > 1
+                && candidates.stream().allMatch(replica -> now - currentNanos(replica) > GRANT_LAG_NANOS);
+        if (allLag || now - renewedNanos > GRANT_LAG_NANOS) {
+            excuse(now);
+        }
+        renewedNanos = now;
         Set<String> lapsed = new HashSet<>(renewed);
         renewed.clear();
         if (now < limitNanos) {
             for (ReplicaProgress replica : candidates) {
                 String process = replica.process();
-                long currentNanos = Math.min(replica.lastCaughtUpNanos(), replica.lastHeardNanos());
+                long currentNanos = currentNanos(replica);
                 long allowedLagNanos = lapsed.contains(process) ? RENEWAL_LAG_NANOS : GRANT_LAG_NANOS;
                 if (now - currentNanos <= allowedLagNanos && !isBarred(process, now)) {
                     long until = Math.min(limitNanos, currentNanos + Timing.READ_LEASE_NANOS);
@@ -52,20 +72,30 @@ final class ReadLeases {
                 }
             }
             lapsed.removeAll(renewed);
-            lapsed.forEach(process -> bar(Node.idOf(process), now));
+            if (now >= excusedUntilNanos) {
+                lapsed.forEach(process -> bar(Node.idOf(process), now));
+            }
         }
         untilByProcess.values().removeIf(until -> until <= now);
-        barsByNode.values().removeIf(bar -> now - bar.untilNanos > MAX_BAR_NANOS);
+        barsByNode.values().removeIf(bar -> now - bar.untilNanos > PROBATION_NANOS);
         return Map.copyOf(untilByProcess);
+    }
+
+    private static long currentNanos(ReplicaProgress replica) {
+        return Math.min(replica.lastCaughtUpNanos(), replica.lastHeardNanos());
     }
 
     private boolean isBarred(String process, long now) {
         return barsByNode.get(Node.idOf(process)) instanceof Bar bar && now < bar.untilNanos;
     }
 
-    /** The first lapse is free, because a restart or a pause of this primary causes one too. */
+    /** The first lapse is free, because a restart causes one too. */
     private void bar(String node, long now) {
         long nanos = barsByNode.get(node) instanceof Bar last ? last.nextNanos : 0;
+        if (nanos > 0) {
+            log.accept("Replica " + node + " keeps falling behind, so it gets no read lease for "
+                    + nanos / 1_000_000_000 + " s");
+        }
         barsByNode.put(node, new Bar(now + nanos, Math.clamp(2 * nanos, MIN_BAR_NANOS, MAX_BAR_NANOS)));
     }
 }

@@ -1,17 +1,18 @@
 package dev.torc.topology.simulation;
 
-import dev.torc.topology.Paths;
-import dev.torc.topology.Lease;
 import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.topology.Lease;
+import dev.torc.topology.Paths;
 import dev.torc.topology.Request;
 import dev.torc.topology.simulation.ReadLeaseModel.Rule;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios with {@code local-reads}. {@link Invariants} checks every read at every node. */
 class ReadLeasesTest {
@@ -137,8 +138,12 @@ class ReadLeasesTest {
         world.kill(near.id);
         world.run(2 * SECOND);
         world.restart(near.id);
-        String older = world.running(near.id).local.process();
-        world.await("it is in sync", 5 * SECOND, () -> Lease.decode(world.coordination.newest(Paths.lease(SHARD)).value()).inSync().contains(older));
+        world.await(
+                "it is in sync",
+                5 * SECOND,
+                () -> Lease.decode(world.coordination.newest(Paths.lease(SHARD)).value())
+                        .inSync()
+                        .contains(world.running(near.id).local.process()));
         assertThat(far.replication.leases.isHeld()).isFalse();
 
         world.predatesReadLeases = _ -> false;
@@ -146,6 +151,28 @@ class ReadLeasesTest {
         world.await("it leads", 5 * SECOND, world.running(near.id).replication::leads);
         world.run(2 * SECOND);
         assertThat(far.read(0)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replicasAreNotBlamedForTheirPrimarysPauses(boolean onlyServiceStalls) {
+        if (!onlyServiceStalls) {
+            world.kill(near.id);
+        }
+        for (int pause = 0; pause < 4; pause++) {
+            if (onlyServiceStalls) {
+                primary.service.stall();
+            } else {
+                primary.stop();
+            }
+            world.run(SECOND * 7 / 10);
+            primary.resume();
+            world.run(2 * SECOND);
+
+            assertThat(far.replication.leases.isHeld())
+                    .as("after pause %d", pause)
+                    .isTrue();
+        }
     }
 
     @Test

@@ -1,15 +1,15 @@
 package dev.torc.topology.simulation;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl;
 import dev.torc.topology.Topology.SlotRange;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -306,8 +306,8 @@ final class Replication implements ShardControl {
         int has = common < replica.replication.journal.length() ? common : replica.replication.journal.length();
         String process = replica.local.process();
         if (replica.predatesReadLeases) {
- olderReplicas.add(process);
-}
+            olderReplicas.add(process);
+        }
         long caughtUp = has == journal.length() ? Long.MAX_VALUE : journal.arrivedNanos(has) - 1;
         ReplicaProgress before =
                 connectedReplicas.put(process, new ReplicaProgress(process, has, caughtUp, times.echoNanos));

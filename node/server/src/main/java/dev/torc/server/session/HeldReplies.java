@@ -21,11 +21,22 @@ public final class HeldReplies {
     private static final StateKey<ServerState, List<HeldReplies>> ALL =
             new StateKey<>(server -> new CopyOnWriteArrayList<>());
 
+    /** What a reply waits for. */
+    enum Need {
+        /** It acknowledges a write. */
+        GATE,
+        /** It acknowledges a write that a failover must not lose. */
+        SUCCESSORS,
+        /** It only shows another's write, so it may go even when this primary can acknowledge none. */
+        COMMIT
+    }
+
     private final ServerState server;
     private final EventLoop loop;
     private final LoopLog log;
     private final ArrayDeque<Session> sessions = new ArrayDeque<>();
     private final ArrayDeque<Session> forSuccessors = new ArrayDeque<>();
+    private final ArrayDeque<Session> readers = new ArrayDeque<>();
     private volatile boolean any;
 
     /** When the first session was last seen waiting for this server's own disk. */
@@ -58,7 +69,7 @@ public final class HeldReplies {
         if (end == Long.MIN_VALUE) {
             return end;
         }
-        if (mayGo(end, true)) {
+        if (mayGo(end, Need.SUCCESSORS)) {
             successors().replied(end);
             return Long.MIN_VALUE;
         }
@@ -70,16 +81,21 @@ public final class HeldReplies {
         return server.replication().successors();
     }
 
-    private boolean mayGo(long position, boolean needsSuccessors) {
-        return (!needsSuccessors || successors().have(position)) && log.mayTellOf(position);
+    private boolean mayGo(long position, Need need) {
+        return switch (need) {
+            case GATE -> log.mayTellOf(position);
+            case SUCCESSORS -> successors().have(position) && log.mayTellOf(position);
+            case COMMIT ->
+                server.replication().gate().isSafe(position) && log.hasReadLeases() || log.mayTellOf(position);
+        };
     }
 
     /** Holds a session's replies until {@link Session#heldUntil} is safe. */
-    void add(Session session, boolean needsSuccessors) {
-        (needsSuccessors ? forSuccessors : sessions).add(session);
+    void add(Session session, Need need) {
+        (need == Need.GATE ? sessions : need == Need.COMMIT ? readers : forSuccessors).add(session);
         any = true;
         // Whoever moves the position sets it, then looks whether any wait; here it is the other way round.
-        if (mayGo(session.heldUntil(), needsSuccessors)) {
+        if (mayGo(session.heldUntil(), need)) {
             loop.execute(this::release);
         }
     }
@@ -97,21 +113,22 @@ public final class HeldReplies {
 
     /** Releases the sessions whose replies may go; on the loop. */
     void release() {
-        release(sessions, false);
-        release(forSuccessors, true);
-        any = !sessions.isEmpty() || !forSuccessors.isEmpty();
+        release(sessions, Need.GATE);
+        release(forSuccessors, Need.SUCCESSORS);
+        release(readers, Need.COMMIT);
+        any = !sessions.isEmpty() || !forSuccessors.isEmpty() || !readers.isEmpty();
     }
 
-    private void release(ArrayDeque<Session> queue, boolean needsSuccessors) {
+    private void release(ArrayDeque<Session> queue, Need need) {
         for (@Nullable Session first = queue.peek(); first != null; first = queue.peek()) {
-            if (mayGo(first.heldUntil(), needsSuccessors)) {
-                if (needsSuccessors) {
+            if (mayGo(first.heldUntil(), need)) {
+                if (need == Need.SUCCESSORS) {
                     successors().replied(first.heldUntil());
                 }
                 queue.remove().release();
             } else if (log.isGivenUp()) {
                 queue.remove().giveUp();
-            } else if (isUnconfirmed(first) && !mayGo(first.heldUntil(), needsSuccessors)) {
+            } else if (isUnconfirmed(first) && !mayGo(first.heldUntil(), need)) {
                 queue.remove().endUncertain();
             } else {
                 break;

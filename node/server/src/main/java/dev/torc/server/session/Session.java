@@ -17,6 +17,7 @@ import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.server.hosting.FrameLink;
+import dev.torc.server.session.HeldReplies.Need;
 import dev.torc.store.SsdTier;
 import dev.torc.store.ssd.Fetcher;
 import dev.torc.transport.Connection;
@@ -261,7 +262,8 @@ class Session implements ConnectionHandler, ClientConnection {
             heldUntil = until;
             heldSinceNs = context.server.nanoTime(); // the turn may have begun before a long script
             held = true;
-            context.held.add(this, copied > Long.MIN_VALUE);
+            boolean onlyRead = !wroteUnsafe && context.log.hasReadLeases();
+            context.held.add(this, copied > Long.MIN_VALUE ? Need.SUCCESSORS : onlyRead ? Need.COMMIT : Need.GATE);
         }
         if (context.misses.any()) {
             holdOutputUntil(context.misses.tellPrimary());

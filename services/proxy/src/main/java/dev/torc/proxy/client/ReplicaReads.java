@@ -73,17 +73,17 @@ final class ReplicaReads {
     }
 
     /**
-     * Returns the node whose READONLY connection takes a request, or null if it goes where writes go. With local reads, that may be the primary, because on the writers' connection a read would wait for their commits.
+     * Returns the node whose READONLY connection takes a request, or null if it goes where writes go. With local reads,
+     * that may be the primary, because on the writers' connection a read would wait for their commits.
      *
      * @param address where the request's bytes are, for a trial
      */
     @Nullable NodeAddress readerFor(Client client, ClientRequest request, Shard shard, long address, int length, long nowNs) {
         boolean isInZone = !shard.reader().equals(shard.primary());
         NodeAddress replica = isInZone || view == null ? shard.reader() : nearest.of(shard, view);
-        boolean mayReadLocally = isInZone || view != null || client.loop().placement().hasZone();
-        if (!request.readOnly
-                || !mayReadLocally
-                || client.tracking().isOn()) {
+        boolean mayReadLocally =
+                isInZone || view != null || client.loop().placement().hasZone();
+        if (!request.readOnly || !mayReadLocally || client.tracking().isOn()) {
             return null;
         }
         // Reads may return to the replica at any time, and the primary cannot vouch for a stale one's freshness.

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class SessionClient extends Client implements SessionCarrier {
     private static final long KEEP_ALIVE_NS = 250_000_000;
 
+    /** Bounds the error of the idle time in CLIENT LIST. Each report crosses zones. */
+    private static final long IDLE_REPORT_NS = 3_000_000_000L;
+
     /** So many reads in a row suggest that no write follows, which a wait for the session would delay. */
     private static final int DRAIN_AFTER_READS = 16;
 
@@ -145,7 +148,7 @@ final class SessionClient extends Client implements SessionCarrier {
             return false;
         }
         countAnswer(System.nanoTime() - loop().nowNs());
-        if (reader.closesIdleClients() && loop().nowNs() - keptAliveNs > KEEP_ALIVE_NS) {
+        if (loop().nowNs() - keptAliveNs > (reader.closesIdleClients() ? KEEP_ALIVE_NS : IDLE_REPORT_NS)) {
             keptAliveNs = loop().nowNs();
             own.loginChanged(); // counts as activity at the primary, and has no reply
         }

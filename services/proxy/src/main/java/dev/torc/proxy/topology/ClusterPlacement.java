@@ -19,7 +19,11 @@ public final class ClusterPlacement implements Placement {
     private final @Nullable Shard channelShard;
 
     private ClusterPlacement(
-            @Nullable Shard[] bySlot, List<Shard> shards, boolean isUndivided, @Nullable Shard channelShard, boolean hasZone) {
+            @Nullable Shard[] bySlot,
+            List<Shard> shards,
+            boolean isUndivided,
+            @Nullable Shard channelShard,
+            boolean hasZone) {
         this.hasZone = hasZone;
         this.channelShard = channelShard;
         this.isUndivided = isUndivided;
@@ -76,7 +80,8 @@ public final class ClusterPlacement implements Placement {
                 shards.stream()
                         .filter(shard -> shard.primary().equals(primary))
                         .findAny()
-                        .orElse(null), hasZone);
+                        .orElse(null),
+                hasZone);
     }
 
     @Override
@@ -118,7 +123,7 @@ public final class ClusterPlacement implements Placement {
     public boolean equals(@Nullable Object other) {
         return other instanceof ClusterPlacement that
                 && isUndivided == that.isUndivided
- && hasZone == that.hasZone
+                && hasZone == that.hasZone
                 && Objects.equals(channelShard, that.channelShard)
                 && Arrays.equals(bySlot, that.bySlot);
     }

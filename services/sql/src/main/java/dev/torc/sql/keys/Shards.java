@@ -72,6 +72,7 @@ public final class Shards implements AutoCloseable {
             opened.attempt("CLIENT", "NO-TOUCH", "ON");
             if (isReplica) {
                 opened.call("READONLY");
+                opened.attempt("CLIENT", "CAPA", "stale-reads"); // or else local-reads would redirect some
             }
             return opened;
         } catch (IOException e) {

@@ -1,10 +1,10 @@
 package dev.torc.acceptance.failover;
 
-import dev.torc.peers.Directories;
 import dev.torc.acceptance.Build;
-import java.util.EnumSet;
 import dev.torc.acceptance.TorcProcess;
+import dev.torc.peers.Directories;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -150,7 +150,11 @@ enum Fault {
         @Override
         Repair begin(Scene at) throws Exception {
             at.cluster.node(at.replica()).restartWithClock("-60s x0.9");
-            TorcProcess.await("a read lease").until(() -> at.cluster.node(at.replica()).info("read_lease_held").equals("1"));
+            TorcProcess.await("a read lease")
+                    .until(() -> at.cluster
+                            .node(at.replica())
+                            .info("read_lease_held")
+                            .equals("1"));
             return REPLICA_CUT_FROM_PRIMARY.begin(at);
         }
     },
@@ -173,7 +177,9 @@ enum Fault {
 
     /** Whether it loses no write even with asynchronous replication. */
     boolean sparesPrimary() {
-        return this == REPLICA_KILLED || this == REPLICA_STOPPED || this == SLOTS_MOVE
+        return this == REPLICA_KILLED
+                || this == REPLICA_STOPPED
+                || this == SLOTS_MOVE
                 || EnumSet.range(PLANNED_FAILOVER, SLOW_REPLICA_CLOCK).contains(this);
     }
 

@@ -46,16 +46,16 @@ final class FaultRounds implements AutoCloseable {
         System.out.println(
                 "Faults with -Dtorc.seed=" + seed + (isStrict ? ", replicas acknowledge" : ", asynchronous"));
         List<String> settings = new ArrayList<>(List.of(LargeWrites.SMALL_BACKLOG));
-if (!hasLocalReads) { // an older node lacks this setting
-        settings.addAll(List.of("--compression", isStrict ? "forced" : "yes"));
-}
+        if (!hasLocalReads) { // an older node lacks this setting
+            settings.addAll(List.of("--compression", isStrict ? "forced" : "yes"));
+        }
         if (isStrict) {
             settings.addAll(List.of("--min-replicas-to-ack", "1", "--appendfsync", "always"));
         }
         cluster = new TestCluster(home, SHAPE, settings.toArray(String[]::new));
- if (hasLocalReads) {
- cluster.configure("local-reads", "yes");
-}
+        if (hasLocalReads) {
+            cluster.configure("local-reads", "yes");
+        }
     }
 
     /** Each fault alone, in a random order. */
@@ -78,7 +78,8 @@ if (!hasLocalReads) { // an older node lacks this setting
             cluster.configure("min-replicas-to-ack", faults.stream().allMatch(Fault::sparesPrimary) ? "0" : "1");
         }
         List<String> story = new ArrayList<>();
-        try (Histories histories = new Histories(cluster, "r" + rounds + (isStrict ? "s" : "a"), random, hasLocalReads);
+        try (Histories histories =
+                        new Histories(cluster, "r" + rounds + (isStrict ? "s" : "a"), random, hasLocalReads);
                 LargeWrites large = new LargeWrites(cluster, rounds)) {
             histories.awaitSuccess();
             awaitLocalReads();
@@ -117,9 +118,9 @@ if (!hasLocalReads) { // an older node lacks this setting
     private void awaitLocalReads() {
         if (hasLocalReads) {
             TestCluster.await("replicas serve reads").until(() -> {
-long before = localReads();
-return localReads() > before;
-});
+                long before = localReads();
+                return localReads() > before;
+            });
         }
     }
 

@@ -1,20 +1,19 @@
 package dev.torc.acceptance.failover;
 
-import org.junit.jupiter.api.Timeout;
-import dev.torc.peers.Programs;
-import dev.torc.acceptance.Build;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
+import dev.torc.peers.Programs;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -69,8 +68,7 @@ class RandomFaultsTest {
             }
         }
         if (PAIRS > 0) {
-            String faults =
-                    Fault.GENERAL.stream().map(fault -> "- " + fault).collect(Collectors.joining("\n"));
+            String faults = Fault.GENERAL.stream().map(fault -> "- " + fault).collect(Collectors.joining("\n"));
             String text =
                     String.format(Locale.ROOT, TEXT, LocalDate.now(), seed, PAIRS, faults, String.join("\n", rows));
             Report.write("Random faults", text);

@@ -93,7 +93,10 @@ final class RedirectedConnections implements AutoCloseable {
     /** Without the promise that a proxy gets, a replica's reads may be stale: it is older, or has the setting off. */
     private static boolean allowLocalReads(RespConnection connection) {
         return connection.call("READONLY").kind() == '+'
-                && (connection.call("CLIENT", "CAPA", "proxy-reads-exact").text().equals(ProxyConnections.LOCAL_READS)
+                && (connection
+                                .call("CLIENT", "CAPA", "proxy-reads-exact")
+                                .text()
+                                .equals(ProxyConnections.LOCAL_READS)
                         || connection.call("READWRITE").kind() == '+');
     }
 

@@ -267,7 +267,11 @@ public class TestCluster implements AutoCloseable {
 
     /** Changes a setting on all nodes. */
     void configure(String name, String value) {
-        await(name + " " + value).ignoreExceptions().until(() -> !node(primary()).call("TORC", "CONFIG", "SET", name, value).isError());
+        await(name + " " + value)
+                .ignoreExceptions()
+                .until(() -> !node(primary())
+                        .call("TORC", "CONFIG", "SET", name, value)
+                        .isError());
     }
 
     Shape shape() {

@@ -33,7 +33,7 @@ record DataPath(String name, Moment moment, Steps steps) {
             new DataPath("ENTRY", ANY, KeyPaths::entry),
             new DataPath("COPY", END, KeyPaths::copy),
             new DataPath("RENAME", END, KeyPaths::rename),
- new DataPath("local reads", END, ClusterPaths::localReads));
+            new DataPath("local reads", END, ClusterPaths::localReads));
 
     /** Fills a source, and takes its data along the path while clients write. */
     interface Steps {
@@ -48,7 +48,8 @@ record DataPath(String name, Moment moment, Steps steps) {
 
         /** Waits until the reader has all that the writer has now, unless local reads promise that. */
         void awaitReader() {
-            if (!reader.equals(writer) && reader.info("replication", "read_lease_held").isEmpty()) {
+            if (!reader.equals(writer)
+                    && reader.info("replication", "read_lease_held").isEmpty()) {
                 reader.await("replication", "master_link_status", "up");
                 long offset = Long.parseLong(writer.info("replication", "master_repl_offset"));
                 SsdValues.await(

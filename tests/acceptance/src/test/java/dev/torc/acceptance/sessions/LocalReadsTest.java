@@ -1,7 +1,5 @@
 package dev.torc.acceptance.sessions;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.torc.peers.Effort;
 import static dev.torc.acceptance.sessions.SessionCluster.await;
 import static dev.torc.acceptance.sessions.SessionsTest.post;
 import static dev.torc.acceptance.sessions.SessionsTest.read;
@@ -11,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.server.session.HeldReplies;
@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads at a replica with {@code local-reads}, by READONLY clients and by plain clients of its machine's port. */
@@ -155,7 +156,9 @@ class LocalReadsTest {
     }
 
     static List<String> invalidations() {
-        return Effort.of(List.of("INVALIDATE TAG t"), List.of("INVALIDATE TAG t", "INVALIDATE MATCH go*", "FLUSHALL", "PEXPIRE gone 1"));
+        return Effort.of(
+                List.of("INVALIDATE TAG t"),
+                List.of("INVALIDATE TAG t", "INVALIDATE MATCH go*", "FLUSHALL", "PEXPIRE gone 1"));
     }
 
     /** Cuts the replica off, writes, and reads there as soon as a client has observed the write. */
@@ -354,7 +357,16 @@ class LocalReadsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"HSCAN h 0", "XREAD STREAMS s 0", "EVAL_RO return 1 k", "OBJECT ENCODING k"})
+    @ValueSource(
+            strings = {
+                "HSCAN h 0",
+                "XREAD STREAMS s 0",
+                "EVAL_RO return 1 k",
+                "OBJECT ENCODING k",
+                "HKEYS h",
+                "HVALS h",
+                "TOUCH k"
+            })
     void aReadThatOnlyThePrimaryCanAnswerGetsAsk(String command) {
         assertThat(say(replica, command)).startsWith("-ASK ");
     }
@@ -367,6 +379,43 @@ class LocalReadsTest {
             say(primary, "SET waited 1; GET waited");
             return info(primary, "replication", "local_reads_waited:") > before;
         });
+    }
+
+    @Test
+    void aToolCanOptOutOfRedirects() {
+        assertThat(say(replica, "CLIENT CAPA stale-reads; HKEYS h; MULTI; HLEN h; EXEC"))
+                .isEqualTo("+OK *0 +OK +QUEUED *1 :0");
+        assertThat(say(replica, "RESET; AUTH " + SessionCluster.ADMIN_PASSWORD + "; READONLY; HKEYS h"))
+                .contains("-ASK ");
+    }
+
+    @Test
+    void aMissAtThePortIsNotified() throws IOException {
+        RespConnection subscriber = connect(cluster.primary().port());
+        say(subscriber, "SUBSCRIBE __keyevent@0__:keymiss");
+        say(port, "CONFIG SET notify-keyspace-events Em; SET present 1");
+        awaitLocalRead("present", "1");
+        say(port, "GET missed");
+
+        assertThat(read(subscriber, 1)).endsWith("missed");
+        say(port, "CONFIG SET notify-keyspace-events K$");
+    }
+
+    /** Without the manager, the primary cannot drop its silent replica, so it acknowledges no write. */
+    @Nightly
+    @Test
+    void aHeldReadSucceedsWhileWritesCannot(@TempDir Path home) throws IOException {
+        try (SessionCluster own = new SessionCluster(home, "local-reads yes")) {
+            RespConnection writer = connect(own.primary().node().port());
+            RespConnection reader = connect(own.primary().node().port());
+            await().until(() -> info(reader, "replication", "read_lease_holders:") == 1);
+            own.stopManager();
+            own.primary().network().pause();
+            post(writer, "SET held 1");
+
+            assertThat(await().until(() -> say(reader, "GET held"), reply -> !reply.equals("$-1")))
+                    .isEqualTo("$1 1");
+        }
     }
 
     @Test

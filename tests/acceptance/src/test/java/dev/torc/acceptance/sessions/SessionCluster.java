@@ -189,6 +189,10 @@ public final class SessionCluster implements AutoCloseable {
         machine.node.stop();
     }
 
+    void stopManager() {
+        manager.close();
+    }
+
     ClusterReport awaitReplica() {
         return await().ignoreExceptions()
                 .until(

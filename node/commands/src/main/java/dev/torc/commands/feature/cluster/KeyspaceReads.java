@@ -36,7 +36,7 @@ public final class KeyspaceReads {
     /** Admits the call's command. */
     public Verdict check(ClusterView view, boolean mayWait) {
         if (view.isPrimary()
-                || !reads.isOn()
+                || !reads.isOnFor(call.client())
                 || view.myShard() == null
                 || !COMMANDS.contains(call.spec().fullName())) {
             return Verdict.RUN;

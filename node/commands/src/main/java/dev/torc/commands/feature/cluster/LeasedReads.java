@@ -12,6 +12,7 @@ import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.hashing.Key;
@@ -81,7 +82,7 @@ public final class LeasedReads {
     }
 
     private boolean needsLease(Client client) {
-        return reads.isOn() || ProxyConnections.needsLease(client);
+        return reads.isOnFor(client) || ProxyConnections.needsLease(client);
     }
 
     private boolean isSupported() {
@@ -121,7 +122,7 @@ public final class LeasedReads {
         reads.counter(outcome == Outcome.SERVED && last != null ? Outcome.WAITED : outcome)
                 .increment();
         if (outcome != Outcome.SERVED) {
-call.reply().error(redirect(view, homeOf(call.key(call.keys().position(0), key))));
+            call.reply().error(redirect(view, homeOf(call.key(call.keys().position(0), key))));
         }
         return outcome == Outcome.SERVED;
     }
@@ -142,6 +143,10 @@ call.reply().error(redirect(view, homeOf(call.key(call.keys().position(0), key))
             long record = partition.findDeadOrAlive(call.db(), key);
             if (record != 0 && partition.hasExpiredPart(record, latestMs)) {
                 return Outcome.EXPIRING;
+            }
+            if (record == 0
+                    && (server.settings().server.keyspaceEvents.value() & KeyspaceEventsSetting.KEY_MISS) != 0) {
+                return Outcome.UNSUPPORTED; // the subscribers are at the primary
             }
             if (isOfPort && isShielded.test(call, key)) {
                 return Outcome.SHIELDED;

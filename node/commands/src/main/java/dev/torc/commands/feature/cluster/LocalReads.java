@@ -36,6 +36,11 @@ import org.jspecify.annotations.Nullable;
 public final class LocalReads {
     private static final StateKey<ServerState, LocalReads> KEY = new StateKey<>(LocalReads::new);
 
+    private static final StateKey<Client, Boolean> ACCEPTS_STALE = new StateKey<>(_ -> true);
+
+    /** HKEYS and HVALS must agree on the order of fields, and TOUCH is meant for the node that evicts. */
+    private static final Set<String> PRIMARY_ONLY = Set.of("hkeys", "hvals", "touch");
+
     /** What became of a read at a replica's machine. */
     public enum Outcome {
         SERVED("Reads that this replica answered immediately"),
@@ -76,7 +81,9 @@ public final class LocalReads {
     private volatile long linkEndedNs;
     private volatile long watermarkNs;
 
-    /** False until the first lease since this node started or led. What it has counted before would distort the shares. */
+    /**
+     * False until the first lease since this node started or led. What it has counted before would distort the shares.
+     */
     private volatile boolean countsAsReplica;
 
     /** The proxies' clients that have sent MONITOR. */
@@ -86,7 +93,7 @@ public final class LocalReads {
         this.server = server;
         this.setting = server.settings().cluster.localReads;
         this.watermarkNs = server.nanoTime();
-        server.whenForgotten(monitors::remove);
+        server.whenForgotten(this::forget);
         for (Outcome outcome : Outcome.values()) {
             counts.put(outcome, new LongAdder());
         }
@@ -105,12 +112,27 @@ public final class LocalReads {
                 && !spec.has(Trait.CHECKS_KEYS)
                 && !spec.group().equals("scripting")
                 && !spec.name().endsWith("scan")
+                && !PRIMARY_ONLY.contains(spec.name())
                 && !spec.fullName().startsWith("object|");
     }
 
     /** Whether this node, as a replica, needs a lease for reads. Its own setting or its primary's is enough. */
     public boolean isOn() {
         return announced != null || setting.isOn();
+    }
+
+    /** Lets a client read at this replica as if the setting were off, so that its scans never load the primary. */
+    public static void acceptStale(Client client) {
+        client.states().set(ACCEPTS_STALE, true);
+    }
+
+    boolean isOnFor(Client client) {
+        return isOn() && client.states().find(ACCEPTS_STALE) == null;
+    }
+
+    private void forget(Client client) {
+        monitors.remove(client);
+        client.states().set(ACCEPTS_STALE, null);
     }
 
     /** Whether this node, as a primary, should grant leases. An older successor would not outwait them. */

@@ -76,6 +76,8 @@ public final class ClientOptions {
                 call.client().followsRedirects(true);
             } else if (call.is(i, "confirmed-deletes")) {
                 call.client().confirmDeletes();
+            } else if (call.is(i, "stale-reads")) {
+                call.acceptStaleReads();
             }
             for (ProxyReads reads : ProxyReads.values()) {
                 if (call.is(i, reads.capability())) {

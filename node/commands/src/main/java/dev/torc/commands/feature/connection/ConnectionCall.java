@@ -36,6 +36,9 @@ public interface ConnectionCall extends Arguments {
 
     int databases();
 
+    /** Exempts the caller from {@code local-reads}. A proxy ignores this. */
+    default void acceptStaleReads() {}
+
     /** Returns the reply to a proxy that has introduced its connection. */
     default String greetProxy() {
         return "OK";

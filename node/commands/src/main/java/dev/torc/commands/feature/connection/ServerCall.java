@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Reply;
@@ -69,6 +70,11 @@ record ServerCall(Call call) implements ConnectionCall {
     @Override
     public String greetProxy() {
         return ProxyConnections.greet(call.server(), call.client());
+    }
+
+    @Override
+    public void acceptStaleReads() {
+        LocalReads.acceptStale(call.client());
     }
 
     @Override

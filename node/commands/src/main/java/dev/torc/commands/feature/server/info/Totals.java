@@ -1,8 +1,8 @@
 package dev.torc.commands.feature.server.info;
 
-import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.CommandTimings;
