@@ -95,7 +95,7 @@ public final class TorcProcess extends TestProcess {
         command.environment()
                 .put("LD_PRELOAD", new String(library.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
         command.environment().put("FAKETIME", clock);
-        command.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "0"); // it makes the JVM's timed waits spin
+        command.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "1"); // or else timed waits never end
         execute(command);
     }
 

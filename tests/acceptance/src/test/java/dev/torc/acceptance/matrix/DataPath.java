@@ -46,10 +46,19 @@ record DataPath(String name, Moment moment, Steps steps) {
             return new Arrival(server, server);
         }
 
+        private boolean hasLocalReads() {
+            return !reader.info("replication", "read_lease_held").isEmpty();
+        }
+
+        /** Returns the server whose indexes answer searches. In a cluster, that is never a replica. */
+        Server searcher() {
+            return hasLocalReads() ? writer : reader;
+        }
+
         /** Waits until the reader has all that the writer has now, unless local reads promise that. */
         void awaitReader() {
             if (!reader.equals(writer)
-                    && reader.info("replication", "read_lease_held").isEmpty()) {
+                    && !hasLocalReads()) {
                 reader.await("replication", "master_link_status", "up");
                 long offset = Long.parseLong(writer.info("replication", "master_repl_offset"));
                 SsdValues.await(

@@ -182,7 +182,7 @@ final class Play {
         at.writer().awaitPatterns("");
         at.awaitReader();
         useSsd(at.reader());
-        checkSearches("after the path", at.reader());
+        checkSearches("after the path", at.searcher());
         check("when the missed writes are repeated", at.writer(), compareArrived(at.reader()));
         at.writer().awaitPatterns("");
         Story.awaitShortTimes();
@@ -191,15 +191,15 @@ final class Play {
         at.awaitReader();
         check("after later writes", at.reader(), story.lastLooks);
         useSsd(at.reader());
-        checkSearches("after later writes", at.reader());
+        checkSearches("after later writes", at.searcher());
         check("invalidating after the path", at.writer(), story.proofs);
         at.awaitReader();
         check("after its tag was invalidated", at.reader(), story.provedLooks);
-        checkSearches("after tags were invalidated", at.reader());
+        checkSearches("after tags were invalidated", at.searcher());
         at.writer().evict();
         at.awaitReader();
         check("after all that is not spared was evicted", at.reader(), story.evictedLooks);
-        checkSearches("after the eviction", at.reader());
+        checkSearches("after the eviction", at.searcher());
     }
 
     private void checkSearches(String when, Server server) {
