@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <pre>
  *  0   8  mode: 1 continue, 2 copy, 3 resume the copy, 4 copy in spread order
- *  8   8  process: names this run of the primary and its epoch
+ *  8   8  process: the ID of the primary's run XOR that of its newest epoch; inverted for spread order
  * 16   8  seed of the primary's hash, by which a copy is ordered; 0 to continue
  * 24   8  position of the first frame to come
  * 32   8  keys that the primary has, about
@@ -41,6 +41,14 @@ public record Start(Mode mode, long process, long seed, long position, long keys
     private static final int FIXED = 48;
     private static final int ENTRY = 24;
     private static final Mode[] MODES = Mode.values();
+
+    /** Returns whether the same process sent both messages, with no restart or promotion in between. */
+    public boolean isFromSameTermAs(Start other) {
+        Epoch mine = epochs.newest();
+        Epoch theirs = other.epochs.newest();
+        long difference = process ^ mine.id() ^ other.process ^ theirs.id();
+        return mine.number() == theirs.number() && (difference == 0 || difference == -1);
+    }
 
     public void write(Buffer to) {
         to.appendLong(mode.ordinal() + 1);

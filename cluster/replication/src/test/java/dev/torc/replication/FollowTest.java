@@ -420,6 +420,26 @@ class FollowTest {
     }
 
     @Test
+    void aReplicaThatMissedAFlushFollowsItsEmptyPrimary() throws IOException {
+        Node primary = node();
+        Node replica = replicaOf(primary);
+        primary.ask("set a 1");
+        awaitTrue(() -> replica.ask("get a").equals("1"));
+        Keyspace lagging = replica.server().state().keyspace();
+        lagging.lockAll();
+        try {
+            primary.ask("set a 2"); // stalls the replica's link, so that it reconnects only after the flush
+            assertThat(primary.ask("wait 1 100")).isEqualTo(":0");
+            assertThat(primary.ask("debug reload")).isEqualTo("+OK");
+            primary.ask("flushall");
+        } finally {
+            lagging.unlockAll();
+        }
+
+        awaitTrue(() -> replica.isLinked() && replica.ask("dbsize").equals(":0"));
+    }
+
+    @Test
     void chainedReplicaFollowsToo() throws IOException {
         Node first = node();
         Node second = node();

@@ -70,8 +70,10 @@ final class ReplicaData {
     private volatile long applied;
     private @Nullable ReplicaAppender appender;
 
-    /** Whether this server once had all of the primary's data. If the primary is empty later, it has lost its data. */
+    /** Whether this server once had all of the primary's data. */
     private boolean wasComplete;
+
+    private @Nullable Start acceptedStart;
 
     /** Whether the keyspace was told to expect many keys. */
     private boolean isBulk;
@@ -193,7 +195,7 @@ final class ReplicaData {
                 server.log().info("Resuming the full sync from primary {}", primary);
             }
             case COPY, SPREAD_COPY -> {
-                if (start.keys() == 0 && wasComplete && hasKeys()) {
+                if (start.keys() == 0 && wasComplete && hasKeys() && !wasEmptiedOnPurpose(start)) {
                     throw new IOException(
                             "it has lost its data, and this server keeps what it has. Repeat REPLICAOF to discard"
                                     + " it, or use REPLICAOF NO ONE to continue from here");
@@ -201,6 +203,15 @@ final class ReplicaData {
                 copyFrom(start, primary);
             }
         }
+        acceptedStart = start;
+    }
+
+    /** A primary has lost nothing if it kept running, or if its history continues this server's. */
+    private boolean wasEmptiedOnPurpose(Start start) {
+        long end = position();
+        return (acceptedStart != null && acceptedStart.isFromSameTermAs(start))
+                || (start.position() > end
+                        && EpochTable.commonPosition(epochs(), end, start.epochs(), start.position()) == end);
     }
 
     private static <T> T required(@Nullable T there, String complaint) throws LinkException {

@@ -15,7 +15,6 @@ final class SessionSteps {
                     "> CONFIG SET (requirepass|maxmemory 1000k)",
                     "> ACL SETUSER default .*(nopass|off)",
                     "> CONFIG (REWRITE|GET \\*)$",
-                    "> DEBUG RELOAD",
                     "> (HELLO 2 )?AUTH nobody x", // missing from ACL LOG
                     // The cluster's own commands are counted too.
                     "> INFO (all|everything|commandstats|latencystats)$",
