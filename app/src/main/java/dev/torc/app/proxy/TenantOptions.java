@@ -29,6 +29,12 @@ final class TenantOptions {
     private @Nullable Path extraPasswordsFile;
 
     @Option(
+            names = "--admin-passwords-file",
+            paramLabel = "FILE",
+            description = "passwords of the nodes that open an admin session during a rotation, one per line")
+    private @Nullable Path adminPasswordsFile;
+
+    @Option(
             names = "--follow-default-user",
             description = "when the password of the nodes' default user is replaced, require the new one from clients")
     private boolean followsDefaultUser;
@@ -77,7 +83,8 @@ final class TenantOptions {
         List<String> extra = parts[0].equals(Tenant.DEFAULT) && extraPasswordsFile != null
                 ? TextFile.passwords(extraPasswordsFile)
                 : List.of();
-        return new Tenant.Settings(parts[0], password, clients, requests, extra, followsDefaultUser);
+        List<String> admin = adminPasswordsFile == null ? List.of() : TextFile.passwords(adminPasswordsFile);
+        return new Tenant.Settings(parts[0], password, clients, requests, extra, admin, followsDefaultUser);
     }
 
     private static int limit(String value, String text) {

@@ -57,6 +57,7 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                 "--cluster-managers=" + peers.managers(),
                 "--cluster-password-file=" + directory.managerPassword(),
                 "--node-password-file=" + directory.adminPassword(),
+                "--admin-passwords-file=" + credentials.acceptedAdminPasswordsFile(),
                 "--memory=" + (new MemoryPlan(options).proxyBytes() >> 20),
                 "--multi-slot",
                 "--sessions=" + hostsSessions()));

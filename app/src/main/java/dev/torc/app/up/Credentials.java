@@ -126,6 +126,12 @@ final class Credentials {
         notices.problem(
                 "password",
                 strangers.isEmpty() ? null : "Warning: the application password is different on " + strangers + ".");
+        notices.problem(
+                "shared password",
+                Collections.disjoint(now.passwords().accepted(), adminPasswords())
+                        ? null
+                        : "Warning: the application password is the admin password, so applications can administer the"
+                                + " nodes. Put another one in " + options.passwordFile + ".");
         return hasChanged;
     }
 
@@ -200,6 +206,14 @@ final class Credentials {
         return directory.root().resolve("run/accepted-passwords");
     }
 
+    Path acceptedAdminPasswordsFile() {
+        return directory.root().resolve("run/accepted-admin-passwords");
+    }
+
+    private List<String> adminPasswords() {
+        return secrets().stream().map(Secret::adminPassword).toList();
+    }
+
     Path acceptedManagerPasswordsFile() {
         return directory.root().resolve("run/accepted-manager-passwords");
     }
@@ -215,6 +229,7 @@ final class Credentials {
                 secrets().stream()
                         .map(secret -> secret.managerPassword(generation))
                         .collect(Collectors.joining("\n")));
+        UpDirectory.write(acceptedAdminPasswordsFile(), String.join("\n", adminPasswords()));
         UpDirectory.write(directory.password(), applicationPassword());
         UpDirectory.write(directory.adminPassword(), secret().adminPassword());
         UpDirectory.write(directory.metricsPassword(), secret().metricsPassword());

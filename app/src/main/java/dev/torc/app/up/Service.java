@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ final class Service implements Supervisor.Child {
     private static final Pattern ROUTINE = Pattern.compile("^\\S+ (\\S+ )?INFO |handshake with session 0x0$");
 
     private static final Pattern CLIENT_EVICTED = Pattern.compile(" INFO +Client \\S+ closed: .*memory");
+    private static final Pattern PORT_TAKEN = Pattern.compile("^\\S+ (?:\\S+ )?WARN +(Port \\d+ is unavailable, .*)");
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Part part;
@@ -38,6 +41,7 @@ final class Service implements Supervisor.Child {
     private final Notices notices;
     private final Deque<String> lastLines = new ConcurrentLinkedDeque<>();
     private final Map<Part, InetSocketAddress> adminAddresses = new ConcurrentHashMap<>();
+    private final Set<String> portWarnings = ConcurrentHashMap.newKeySet();
     private volatile long nextWarningNs = System.nanoTime();
     private ReloadRequests reloads = new ReloadRequests(OutputStream.nullOutputStream());
 
@@ -82,6 +86,8 @@ final class Service implements Supervisor.Child {
 
     @Override
     public synchronized Process launch() throws IOException {
+        portWarnings.clear();
+        notices.quietProblem("ports of " + part, null);
         List<String> command = new ArrayList<>(arguments);
         addAdminPort(part, command);
         if (part == Part.NODE && includes(Part.PROXY)) {
@@ -133,6 +139,11 @@ final class Service implements Supervisor.Child {
             nextWarningNs = System.nanoTime() + WARNING_INTERVAL_NS;
             notices.log(
                     "Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
+        }
+        Matcher taken = PORT_TAKEN.matcher(line);
+        if (taken.find()) {
+            portWarnings.add(taken.group(1));
+            notices.quietProblem("ports of " + part, String.join("\n", portWarnings));
         }
         lastLines.add(line);
         if (lastLines.size() > LINES_KEPT) {

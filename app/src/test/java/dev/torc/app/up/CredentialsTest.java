@@ -128,6 +128,17 @@ class CredentialsTest {
         }
     }
 
+    @Test
+    void anApplicationPasswordThatOpensTheNodesIsReported() throws IOException {
+        Host host = new Host("a", OLD, new Secret(OLD).adminPassword());
+        settle();
+        assertThat(host.log).anyMatch(line -> line.contains("is the admin password"));
+
+        host.write(OLD, "another");
+        settle();
+        assertThat(host.notices.problemCount()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void everyMachineAcceptsWhatAnyOtherUsesThroughoutARotation(int seed) throws IOException {

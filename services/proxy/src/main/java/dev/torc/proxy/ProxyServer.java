@@ -123,13 +123,17 @@ public final class ProxyServer implements AutoCloseable {
         encrypted = listen(settings.tlsPort(), true);
         memcached = listen(settings.memcachedPort(), false);
         sentinel = openSentinel();
+        boolean servesReplicaPort = false;
         if (sentinel instanceof Sentinel discovery
                 && tryListen(settings.discovery().replicaPort(), "clients of replicas", "--sentinel-replica-port")
                         != null) {
             state.masters(discovery::masterOf);
+            servesReplicaPort = true;
         }
         if (node != null && settings.discovery().ownNode() instanceof NodeAddress own) {
-            HostedSessions.of(node.state()).portDistance((tlsPort() != 0 ? tlsPort() : port()) - own.port());
+            int usual = tlsPort() != 0 ? tlsPort() : port();
+            int replica = servesReplicaPort ? settings.discovery().replicaPort() : usual;
+            HostedSessions.of(node.state()).portDistances(usual - own.port(), replica - own.port());
         }
         Listener first = plain == null ? encrypted : plain;
         if (first != null) {
@@ -231,7 +235,7 @@ public final class ProxyServer implements AutoCloseable {
             return listen(port, tlsPort() != 0);
         } catch (IOException e) {
             LOG.warn(
-                    "Port {} is unavailable, so {} are not served. Free it and restart, or choose another {}: {}",
+                    "Port {} is unavailable, so {} are not served. Free it and restart, or choose another {} on all machines: {}",
                     port,
                     clients,
                     option,

@@ -63,11 +63,11 @@ final class Logins {
                         : tenant.isRight(password));
     }
 
-    /** Only the configured password administers. One that ACL SETUSER has set may be meant for applications. */
+    /** Only a configured password administers. One that ACL SETUSER has set may be meant for applications. */
     private static boolean isAdministrator(ClientLoop loop, Tenant tenant, String password) {
         return opensNodes(loop, tenant, password)
                 && loop.settings().nodes().password() instanceof String configured
-                && Tenant.matches(configured, password);
+                && (Tenant.matches(configured, password) || tenant.isAdminPassword(password));
     }
 
     private static boolean opensNodes(ClientLoop loop, Tenant tenant, String password) {

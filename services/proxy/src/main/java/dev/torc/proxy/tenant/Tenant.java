@@ -20,6 +20,7 @@ public final class Tenant {
      * @param clientsMax most connections at a time; 0 for no limit of the tenant's own
      * @param requestsMax most requests of all its clients together in a second; 0 for no limit
      * @param extraPasswords further passwords that are accepted during a rotation
+     * @param adminPasswords passwords of the nodes that administer during a rotation, besides the proxy's own
      * @param followsDefaultUser whether replacing the password of the nodes' default user replaces these passwords too
      */
     public record Settings(
@@ -28,9 +29,10 @@ public final class Tenant {
             int clientsMax,
             int requestsMax,
             List<String> extraPasswords,
+            List<String> adminPasswords,
             boolean followsDefaultUser) {
         public Settings(String name, @Nullable String password, int clientsMax, int requestsMax) {
-            this(name, password, clientsMax, requestsMax, List.of(), false);
+            this(name, password, clientsMax, requestsMax, List.of(), List.of(), false);
         }
     }
 
@@ -128,6 +130,10 @@ public final class Tenant {
         boolean isReplaced = (isShared || settings.followsDefaultUser())
                 && !defaultUser.accepts(nodePassword.getBytes(StandardCharsets.UTF_8));
         return isReplaced ? opensNodes : isRight(password) || isShared && opensNodes;
+    }
+
+    public boolean isAdminPassword(String password) {
+        return settings.adminPasswords().stream().anyMatch(admin -> matches(admin, password));
     }
 
     /** Compares a configured password in constant time with a client's, each of whose characters is one byte. */

@@ -28,11 +28,11 @@ class UpPasswordsTest {
     void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled(boolean hasSessions) throws Exception {
         Path file = Files.writeString(home.resolve("for the proxy"), hasSessions ? "slow 200" : "for-the-tenant");
         try (UpProcess up = new UpProcess(
-                        home, "--proxy=" + (hasSessions ? "config " : "tenant batch,password-file=") + file);
+                        home, "--proxy=sentinel-port 0", "--proxy=" + (hasSessions ? "config " : "tenant batch,password-file=") + file);
                 RespConnection admin = connect(up.port + 1)) {
             admin.expect("AUTH", adminPassword());
             admin.expect("ACL", "SETUSER", "default", "-flushall");
-            rotate(up, file);
+            rotate(up, file, hasSessions);
 
             admin.expect("ACL", "SETUSER", "default", "resetpass", ">chosen");
             assertThat(opens(up.port, "chosen")).isTrue();
@@ -56,7 +56,7 @@ class UpPasswordsTest {
         }
     }
 
-    private void rotate(UpProcess up, Path proxyFile) throws IOException {
+    private void rotate(UpProcess up, Path proxyFile, boolean hasSessions) throws IOException {
         String oldAdmin = adminPassword();
         Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines", StandardOpenOption.APPEND);
         Files.writeString(home.resolve("password"), "\nnext", StandardOpenOption.APPEND);
@@ -66,6 +66,12 @@ class UpPasswordsTest {
         });
         assertThat(List.of(oldAdmin, adminPassword())).doesNotHaveDuplicates();
         assertThat(opens(up.port + 1, oldAdmin)).isTrue();
+        for (String password : hasSessions ? List.of(oldAdmin, adminPassword()) : List.<String>of()) {
+            try (RespConnection admin = connect(up.port)) {
+                admin.expect("AUTH", password);
+                admin.expect("ACL", "USERS");
+            }
+        }
         assertThat(opens(up.port, UpProcess.PASSWORD)).isTrue();
 
         Path hidden = Files.move(proxyFile, home.resolve("hidden"));
@@ -80,6 +86,7 @@ class UpPasswordsTest {
         TestCluster.await("the rotation is reported as done")
                 .until(() -> problems().isEmpty());
         assertThat(opens(up.port + 1, oldAdmin)).isFalse();
+        TestCluster.await("the proxy refuses the old admin password").until(() -> !opens(up.port, oldAdmin));
         assertThat(opens(up.port, UpProcess.PASSWORD)).isFalse();
         assertThat(opens(up.port + 1, adminPassword())).isTrue();
         assertThat(opens(up.port, "next")).isTrue();

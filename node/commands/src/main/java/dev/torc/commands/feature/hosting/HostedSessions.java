@@ -49,6 +49,7 @@ public final class HostedSessions {
     private volatile boolean isUsed;
     private volatile long handoverNs;
     private volatile int portDistance;
+    private volatile int replicaPortDistance;
 
     private HostedSessions(ServerState server) {
         this.server = server;
@@ -108,17 +109,18 @@ public final class HostedSessions {
                 && server.nanoTime() - handoverNs >= HANDOVER_NS;
     }
 
-    /** Sets what to add to any node's port to get the port of its machine's proxy. */
-    public void portDistance(int distance) {
-        portDistance = distance;
+    /** Sets what to add to any node's port to get its proxy's usual port, and the one that reports a replica. */
+    public void portDistances(int usual, int replica) {
+        portDistance = usual;
+        replicaPortDistance = replica;
     }
 
     /**
      * Returns the port at which a client can use a node's machine. The applications' password works only at proxies.
      */
-    public int portFor(Client client, int nodePort) {
+    public int portFor(Client client, int nodePort, boolean isReplica) {
         return nodePort != 0 && client.hosted() instanceof HostedClient hosted && hosted.isApplication()
-                ? nodePort + portDistance
+                ? nodePort + (isReplica ? replicaPortDistance : portDistance)
                 : nodePort;
     }
 

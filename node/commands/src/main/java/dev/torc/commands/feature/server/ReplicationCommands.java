@@ -97,7 +97,7 @@ public final class ReplicationCommands {
         for (Replication.Replica replica : replicas) {
             reply.array(3);
             reply.bulk(replica.host());
-            reply.bulk(Integer.toString(HostedSessions.of(call.server()).portFor(call.client(), replica.port())));
+            reply.bulk(Integer.toString(HostedSessions.of(call.server()).portFor(call.client(), replica.port(), true)));
             reply.bulk(Long.toString(replica.offset()));
         }
     }
