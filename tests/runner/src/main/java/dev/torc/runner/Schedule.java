@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 final class Schedule {
     /** The CPU utilization below which one more class is started. */
-    private static final double BUSY = 0.9;
+    private static final double BUSY = 0.97;
 
     /** A lane gets a further JVM only if each of its JVMs then has at least this much work. */
     private static final long MIN_WORK_PER_JVM_MS = 30_000;
