@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 WIDTH, HEIGHT = 290, 150  # of one panel
 COLUMNS = 3
-LABEL_WIDTH, BAR_WIDTH = 112, 105
+LABEL_WIDTH, BAR_WIDTH = 120, 100
 
 
 class Panel(NamedTuple):
@@ -20,9 +20,9 @@ PANELS = [
     Panel("Capacity", "real records in 200 MB", "bench/compression --parts full", "values held"),
     Panel("Hit ratio", "real records in 200 MB", "bench/compression --parts full", "hit ratio"),
     Panel("CPU, real records", CPU, "bench/compression --parts full", "CPU µs per request at"),
-    Panel("CPU with TLS", CPU, "bench/production", "TLS"),
-    Panel("CPU in a cluster, with TLS and AOF", CPU, "bench/production", "all of these"),
-    Panel("Worst setup: CPU of a replica", CPU, "bench/production", "that replica"),
+    Panel("CPU, one server with TLS", CPU, "bench/production", "TLS"),
+    Panel("CPU, three machines", CPU, "bench/production --up", "CPU µs, single, primary's"),
+    Panel("CPU, three machines, pipelined", CPU, "bench/production --up", "CPU µs, pipelines of 16, primary's"),
 ]
 
 
@@ -32,7 +32,7 @@ def results(page: str, panel: Panel) -> list[tuple[str, str]]:
     rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in block.splitlines() if line.startswith("|")]
     for title, *cells in rows:
         if title.startswith(panel.row):
-            return [(name.capitalize(), cell.split()[0]) for name, cell in zip(rows[0][1:], cells)]
+            return [(name[0].upper() + name[1:], cell.split()[0]) for name, cell in zip(rows[0][1:], cells)]
     raise LookupError(f"the table of {panel.command} has no row '{panel.row}'")
 
 

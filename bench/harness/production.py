@@ -116,12 +116,12 @@ class Deployment:
         self.servers.sort(key=lambda server: server.info()["role"] != "master")
         _await(lambda: self.primary.call("SETEX", "key:ready", 1, ""))
 
-    def settled_cpu_times_s(self) -> list[tuple[float, float]]:
+    def settled_cpu_times_s(self) -> list[float]:
         """Includes the time to catch up and to finish AOF rewrites, but not that of the last INFO commands."""
         times = []
 
         def is_settled() -> bool:
-            times[:] = map(cpu_times_s, self.servers)
+            times[:] = map(cpu_time_s, self.servers)
             infos = [server.info("replication", "persistence") for server in self.servers]
             has_caught_up = int(infos[-1]["master_repl_offset"]) >= int(infos[0]["master_repl_offset"])
             return has_caught_up and all(info["aof_rewrite_in_progress"] == "0" for info in infos)
@@ -155,12 +155,11 @@ def _await(condition: Callable[[], object]) -> None:
     raise SystemExit(f"after {PATIENCE_S} s: {problem}")
 
 
-def cpu_times_s(server: Server) -> tuple[float, float]:
-    return process_times_s(server.process.pid)
+def cpu_time_s(server: Server) -> float:
+    return process_time_s(server.process.pid)
 
 
-def process_times_s(pid: int) -> tuple[float, float]:
-    """Total and kernel CPU time of all threads and of finished children. The kernel's share is only sampled."""
+def process_time_s(pid: int) -> float:
+    """CPU time of all threads and of finished children."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    kernel, children_user, children_kernel = (int(ticks) / os.sysconf("SC_CLK_TCK") for ticks in fields[12:15])
-    return cpu_s(pid) + children_user + children_kernel, kernel + children_kernel
+    return cpu_s(pid) + sum(map(int, fields[13:15])) / os.sysconf("SC_CLK_TCK")

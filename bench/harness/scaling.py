@@ -55,10 +55,11 @@ def curve(measured, cores, chosen):
                 for server in servers:
                     play(server, chosen.warm_up_seconds if server.kind.is_torc else 0.1)
                 results = _in_turns(play, servers, chosen)
-                cells = [f"{rate(result, split)} ({result.cpu_us:.2f})" for result in results]
-                rows[name].append([f"{name}, {counted(split.loops, 'loop')}", split.describe(), *cells])
+                title, cpus = f"{name}, {counted(split.loops, 'loop')}", split.describe()
+                rows[name].append([f"{title}: million per second", cpus, *(rate(each, split) for each in results)])
+                rows[name].append([f"{title}: CPU µs each", cpus, *(f"{each.cpu_us:.2f}" for each in results)])
     print(
-        f"Million requests per second, and in brackets CPU µs of each. {human(chosen.keys)} keys, "
+        f"Requests for {human(chosen.keys)} keys, "
         f"P={chosen.pipeline}, {medians(chosen.rounds)}.\nThe peers have as many `io-threads` as Torc has loops.\n"
     )
     print(table(["", "CPUs", *(kind.name for kind in measured)], [row for each in rows.values() for row in each]))

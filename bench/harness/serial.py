@@ -144,7 +144,7 @@ def serial(torc, cores, chosen):
     handover = statistics.median(handovers)
     rows = [_row(load, all_ns, parts | {IN_TURN: load.turns * handover}) for load, all_ns, parts in results]
     print(
-        f"CPU ns of a request, P={PIPELINE}: of the whole server, and of each serial part with its share of that.\n"
+        f"CPU ns of a request, P={PIPELINE}: of the whole server, and of each serial part.\n"
         "The ceiling is computed from them, in million requests per second.\n"
     )
     print(table(["", "all", *PARTS, "ceiling"], rows))
@@ -153,12 +153,12 @@ def serial(torc, cores, chosen):
 
 
 def _row(load, all_ns, parts_ns):
-    cells = [_cell(parts_ns.get(part), all_ns) for part in PARTS]
+    cells = [_cell(parts_ns.get(part)) for part in PARTS]
     return [load.title, f"{all_ns:,.0f}", *cells, f"{ceiling(parts_ns) / 1e6:,.2f}"]
 
 
-def _cell(ns, all_ns):
-    return f"{ns:,.{0 if ns >= 10 else 1}f} ({ns / all_ns * 100:.1f} %)" if ns else ""
+def _cell(ns):
+    return f"{ns:,.{0 if ns >= 10 else 1}f}" if ns else ""
 
 
 class _Node:

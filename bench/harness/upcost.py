@@ -14,7 +14,7 @@ from statistics import mean, median
 from .compilers import Stopwatch, await_compilers, warm_up
 from .machines import call, cluster, memory_mb, start_haproxy, start_with_sentinels, until, with_children
 from .paced import Client
-from .production import CONNECTIONS, DEPTH, FILL_KEYS, FULL_CACHE, LAST_WRITES_S, Workload, pipelines, process_times_s
+from .production import CONNECTIONS, DEPTH, FILL_KEYS, FULL_CACHE, LAST_WRITES_S, Workload, pipelines, process_time_s
 from .report import machine, medians, say, table
 from .resp import Connection, ServerError
 from .server import KINDS, Kind, kinds
@@ -107,7 +107,7 @@ class ThreeMachines:
                     os.sched_setaffinity(int(thread), {core})
 
     def cpu_s(self) -> float:
-        return sum(process_times_s(pid)[0] for pid in self.pids)
+        return sum(process_time_s(pid) for pid in self.pids)
 
     def settle(self) -> float:
         """Waits for replication and rewrites. Returns the CPU time before the last INFO commands."""
@@ -250,9 +250,9 @@ def _measure(stack: ExitStack, target: ThreeMachines, size: Size, chosen) -> dic
         record(f"latency µs, connection per request, {route}", latency)
         record(f"CPU µs, connection per request, {route}", cpu)
     await_compilers(target)
-    before = {pid: process_times_s(pid)[0] for pids in target.machines for pid in pids}
+    before = {pid: process_time_s(pid) for pids in target.machines for pid in pids}
     time.sleep(size.idle_s)
-    used_s = sum(process_times_s(pid)[0] - start for pid, start in before.items())
+    used_s = sum(process_time_s(pid) - start for pid, start in before.items())
     record("idle CPU per machine, % of a core", 100 * used_s / size.idle_s / len(target.machines))
     record("idle memory per empty machine, MB", empty_mb)
     if loads.rejected_writes:
