@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.server.session.HeldReplies;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads at a replica with {@code local-reads}, by READONLY clients and by plain clients of its machine's port. */
@@ -113,7 +116,7 @@ class LocalReadsTest {
 
     /** Each observer would hear of the write while the cut-off replica still has its lease and the old value. */
     @ParameterizedTest
-    @ValueSource(strings = {"BLPOP queue 0", "SUBSCRIBE news", "SUBSCRIBE __keyspace@0__:job", "GET job"})
+    @MethodSource("observations")
     void noClientObservesAWriteThatALeaseHolderLacks(String observing) throws IOException {
         say(primary, "SET job old; DEL queue");
         RespConnection observer = connect(cluster.primary().node().port());
@@ -130,6 +133,32 @@ class LocalReadsTest {
                 assertThat(read(observer, 1)).startsWith("*");
             }
         });
+    }
+
+    static List<String> observations() {
+        List<String> all = List.of("BLPOP queue 0", "SUBSCRIBE news", "GET job", "SUBSCRIBE __keyspace@0__:job");
+        return Effort.of(all.subList(0, 3), all);
+    }
+
+    @ParameterizedTest
+    @MethodSource("invalidations")
+    void anInvalidationWaitsForALeaseHolderThatIsCutOff(String invalidation) throws IOException {
+        say(primary, "SET gone 1; TAG gone t");
+        awaitLocalRead("gone", "1");
+        cluster.primary().network().pause();
+        try {
+            assertThat(say(primary, invalidation)).doesNotStartWith("-");
+            assertThat(say(replica, "GET gone")).startsWith("-ASK ");
+        } finally {
+            cluster.primary().network().resume();
+        }
+        cluster.failOver();
+    }
+
+    static List<String> invalidations() {
+        return Effort.of(
+                List.of("INVALIDATE TAG t"),
+                List.of("INVALIDATE TAG t", "INVALIDATE MATCH go*", "FLUSHALL", "PEXPIRE gone 1"));
     }
 
     /** Cuts the replica off, writes, and reads there as soon as a client has observed the write. */
@@ -325,6 +354,68 @@ class LocalReadsTest {
         awaitLocalRead(key, "9");
         port.callAll(Collections.nCopies(50, List.of("BITCOUNT", key)));
         await().until(() -> say(port, "INFO commandstats").contains("cmdstat_bitcount:calls=50,"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HSCAN h 0",
+                "XREAD STREAMS s 0",
+                "EVAL_RO return 1 k",
+                "OBJECT ENCODING k",
+                "HKEYS h",
+                "HVALS h",
+                "TOUCH k"
+            })
+    void aReadThatOnlyThePrimaryCanAnswerGetsAsk(String command) {
+        assertThat(say(replica, command)).startsWith("-ASK ");
+    }
+
+    @Test
+    void thePrimaryCountsReadsThatWaitForACommit() {
+        long before = info(primary, "replication", "local_reads_waited:");
+
+        await().until(() -> {
+            say(primary, "SET waited 1; GET waited");
+            return info(primary, "replication", "local_reads_waited:") > before;
+        });
+    }
+
+    @Test
+    void aToolCanOptOutOfRedirects() {
+        assertThat(say(replica, "CLIENT CAPA stale-reads; HKEYS h; MULTI; HLEN h; EXEC"))
+                .isEqualTo("+OK *0 +OK +QUEUED *1 :0");
+        assertThat(say(replica, "RESET; AUTH " + SessionCluster.ADMIN_PASSWORD + "; READONLY; HKEYS h"))
+                .contains("-ASK ");
+    }
+
+    @Test
+    void aMissAtThePortIsNotified() throws IOException {
+        RespConnection subscriber = connect(cluster.primary().port());
+        say(subscriber, "SUBSCRIBE __keyevent@0__:keymiss");
+        say(port, "CONFIG SET notify-keyspace-events Em; SET present 1");
+        awaitLocalRead("present", "1");
+        say(port, "GET missed");
+
+        assertThat(read(subscriber, 1)).endsWith("missed");
+        say(port, "CONFIG SET notify-keyspace-events K$");
+    }
+
+    /** Without the manager, the primary cannot drop its silent replica, so it acknowledges no write. */
+    @Nightly
+    @Test
+    void aHeldReadSucceedsWhileWritesCannot(@TempDir Path home) throws IOException {
+        try (SessionCluster own = new SessionCluster(home, "local-reads yes")) {
+            RespConnection writer = connect(own.primary().node().port());
+            RespConnection reader = connect(own.primary().node().port());
+            await().until(() -> info(reader, "replication", "read_lease_holders:") == 1);
+            own.stopManager();
+            own.primary().network().pause();
+            post(writer, "SET held 1");
+
+            assertThat(await().until(() -> say(reader, "GET held"), reply -> !reply.equals("$-1")))
+                    .isEqualTo("$1 1");
+        }
     }
 
     @Test
