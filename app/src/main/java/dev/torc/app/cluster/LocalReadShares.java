@@ -19,7 +19,8 @@ import java.util.StringJoiner;
 final class LocalReadShares {
     private static final int ANSWER_MS = 3_000;
 
-    record Replica(String address, boolean holdsLease, Map<Outcome, Long> counts) {
+    /** @param problem why it holds no lease; empty if it does */
+    record Replica(String address, String problem, Map<Outcome, Long> counts) {
         String line() {
             long all = counts.values().stream().mapToLong(Long::longValue).sum();
             StringJoiner shares =
@@ -30,11 +31,15 @@ final class LocalReadShares {
                     shares.add(String.format(Locale.ROOT, "%.1f%% %s", 100.0 * count / all, nameOf(outcome)));
                 }
             }
-            return "Local reads at " + address + (holdsLease ? "" : " (no read lease now)") + ": " + shares;
+            return "Local reads at " + address + (problem.isEmpty() ? "" : " (no read lease: " + problem + ")") + ": "
+                    + shares;
         }
 
         Json data() {
-            Json json = new Json().put("address", address).put("holdsLease", holdsLease);
+            Json json = new Json()
+                    .put("address", address)
+                    .put("holdsLease", problem.isEmpty())
+                    .put("problem", problem);
             counts.forEach((outcome, count) -> json.put(nameOf(outcome), count.longValue()));
             return json;
         }
@@ -67,7 +72,7 @@ final class LocalReadShares {
                 counts.put(outcome, info.number(outcome.field()));
             }
             return info.text("role").equals("slave")
-                    ? Optional.of(new Replica(of.node().address(), info.number("read_lease_held") == 1, counts))
+                    ? Optional.of(new Replica(of.node().address(), info.text("read_lease_problem"), counts))
                     : Optional.empty();
         } catch (IOException _) {
             return Optional.empty();

@@ -140,8 +140,11 @@ final class SettingProblems {
         String found = addressesByValue.entrySet().stream()
                 .map(each -> quoted(each.getKey()) + " on " + String.join(", ", each.getValue()))
                 .collect(Collectors.joining("; "));
-        String wanted =
-                Objects.requireNonNullElse(common, addressesByValue.firstEntry().getKey());
+        // Turning local reads off would silently make some clients' reads stale.
+        String safest = name.equals("local-reads")
+                ? "yes"
+                : addressesByValue.firstEntry().getKey();
+        String wanted = Objects.requireNonNullElse(common, safest);
         problems.add(new Problem(
                 "DIFFERENT",
                 shard.id(),

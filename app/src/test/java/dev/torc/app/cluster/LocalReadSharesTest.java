@@ -12,9 +12,9 @@ class LocalReadSharesTest {
     void theStatusShowsTheLocalShareAndEachReasonThatOccurred() {
         Map<Outcome, Long> counts = Map.of(Outcome.SERVED, 197L, Outcome.WAITED, 0L, Outcome.ORDERED, 3L);
 
-        assertThat(new Replica("b:6380", true, counts).line())
+        assertThat(new Replica("b:6380", "", counts).line())
                 .isEqualTo("Local reads at b:6380: 98.5% served, 1.5% ordered, of 200 reads");
-        assertThat(new Replica("c:6380", false, Map.of()).line())
-                .isEqualTo("Local reads at c:6380 (no read lease now): none yet");
+        assertThat(new Replica("c:6380", "it lags", Map.of()).line())
+                .isEqualTo("Local reads at c:6380 (no read lease: it lags): none yet");
     }
 }

@@ -67,6 +67,14 @@ class SettingProblemsTest {
     }
 
     @Test
+    void theRemedyForUnequalLocalReadsKeepsTheirGuarantee() {
+        assertThat(status(
+                        new NodeSettings(A, Map.of("local-reads", "no"), Map.of(), 0, 0),
+                        new NodeSettings(B, Map.of("local-reads", "yes"), Map.of(), 0, 0)))
+                .contains("config set local-reads yes");
+    }
+
+    @Test
     void aReplicaWithoutALimitHasRoom() {
         List<NodeSettings> all = List.of(holding900Mb(A, 0, 0), holding900Mb(B, 0, 0));
 

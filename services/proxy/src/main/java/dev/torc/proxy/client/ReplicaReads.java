@@ -117,12 +117,14 @@ final class ReplicaReads {
         if (consistency == Consistency.MAY_BE_STALE && allowsStale) {
             return Place.ANYWHERE;
         }
+        ReadOrder order = client.queue().order();
+        boolean isUnsupported = client.activity().lastCommand instanceof CommandSpec spec && !LocalReads.supports(spec);
         boolean needsPrimary = consistency != Consistency.LINEARIZABLE && !allowsStale
                 || request.attempts > 0
                 || client.transaction().isWatching()
-                || client.activity().lastCommand instanceof CommandSpec spec && !LocalReads.supports(spec);
+                || isUnsupported && (consistency == Consistency.LINEARIZABLE || order.hasReads());
         hasOrderedReads |= consistency == Consistency.LINEARIZABLE;
-        return needsPrimary ? Place.NEEDS_PRIMARY : client.queue().order().ofNextRead();
+        return needsPrimary ? Place.NEEDS_PRIMARY : order.ofNextRead();
     }
 
     /** Whether a request is one command on a key, which does not block. */

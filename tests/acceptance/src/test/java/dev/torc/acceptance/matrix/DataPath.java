@@ -57,8 +57,7 @@ record DataPath(String name, Moment moment, Steps steps) {
 
         /** Waits until the reader has all that the writer has now, unless local reads promise that. */
         void awaitReader() {
-            if (!reader.equals(writer)
-                    && !hasLocalReads()) {
+            if (!reader.equals(writer) && !hasLocalReads()) {
                 reader.await("replication", "master_link_status", "up");
                 long offset = Long.parseLong(writer.info("replication", "master_repl_offset"));
                 SsdValues.await(

@@ -321,6 +321,7 @@ class LocalReadsTest {
         RespConnection monitor = connect(cluster.replica().port());
         monitor.expect("MONITOR");
 
+        assertThat(say(replica, "INFO replication")).contains("a client runs MONITOR");
         say(port, "GET shown; ECHO end");
         assertThat(read(monitor, 1)).endsWith("\"GET\" \"shown\"");
         monitor.close();

@@ -183,6 +183,16 @@ public final class LocalReads {
                 && current.isLeased(cluster.view().epoch(), server.nanoTime(), server.wallMs());
     }
 
+    /** Returns why this replica holds no lease, as far as it can tell. */
+    public String whyNoLease() {
+        if (OlderServers.of(server).limit().level() < FormatLevel.LOCAL_READS) {
+            return "a node runs an older version";
+        }
+        return copy == null
+                ? "its primary is unreachable or has local-reads off"
+                : "it has lagged, slots are moving, or a client runs MONITOR";
+    }
+
     /** Notes that this replica has every write that was acknowledged before a time. */
     public void watermark(long asOfNs) {
         if (asOfNs != watermarkNs) {

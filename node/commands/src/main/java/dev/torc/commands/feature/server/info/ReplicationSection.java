@@ -59,7 +59,9 @@ final class ReplicationSection {
     }
 
     private static void localReads(LocalReads reads, Replication replication, InfoText out) {
-        out.field("read_lease_held", reads.holdsLease() ? 1 : 0)
+        boolean isHeld = reads.holdsLease();
+        out.field("read_lease_held", isHeld ? 1 : 0)
+                .field("read_lease_problem", isHeld || replication.primary() == null ? "" : reads.whyNoLease())
                 .field("read_lease_holders", replication.gate().readLeaseHolders());
         long served = reads.counter(LocalReads.Outcome.SERVED).sum();
         long all = 0;
