@@ -59,7 +59,7 @@ public final class SharedUses {
                 && key.length() <= KEY_BYTES_MAX
                 && all[partition].remaining() >= HEADER_BYTES + key.length()) {
             ByteBuffer reports = all[partition].putChar((char) db).putChar((char) key.length());
-            Memory.copy(key.address(), reports.array(), reports.position(), key.length());
+            Memory.copy(key.address(), reports.array(), reports.arrayOffset() + reports.position(), key.length());
             reports.position(reports.position() + key.length());
         }
     }
@@ -95,7 +95,7 @@ public final class SharedUses {
     private synchronized void share(ByteBuffer reports, @Nullable Peer source) {
         for (Peer peer : peers) {
             if (!peer.equals(source) && peer.batch.size() + reports.position() <= BATCH_BYTES) {
-                peer.batch.write(reports.array(), 0, reports.position());
+                peer.batch.write(reports.array(), reports.arrayOffset(), reports.position());
             }
         }
     }

@@ -51,12 +51,13 @@ final class PushWriter {
         post(() -> write(message), message.length());
     }
 
+    @SuppressWarnings("ReferenceEquality") // the messages of one round share its future
     private void append(Push message) {
         if (session.context.fence.isNeeded()) {
             ArrayDeque<Fence> queue = fences == null ? new ArrayDeque<>() : fences;
             fences = queue;
             CompletableFuture<?> passed = session.context.fence.pass();
-            if (queue.isEmpty() || !queue.getLast().passed.equals(passed)) {
+            if (queue.isEmpty() || queue.getLast().passed != passed) {
                 queue.add(new Fence(output.mark(), passed));
                 var _ = passed.thenRun(this::liftFences);
             }

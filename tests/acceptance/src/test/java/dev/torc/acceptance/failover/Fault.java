@@ -120,7 +120,8 @@ enum Fault {
     SLOTS_MOVE {
         @Override
         Repair begin(Scene at) throws Exception {
-            at.cluster.weigh(at.shard, at.weight);
+            boolean isSame = at.cluster.topology().shards().get(at.shard).weight() == at.weight;
+            at.cluster.weigh(at.shard, isSame ? at.weight + 1 : at.weight);
             return () -> {};
         }
     },
