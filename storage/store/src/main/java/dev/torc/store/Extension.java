@@ -93,13 +93,13 @@ public final class Extension {
         return this;
     }
 
-    /** Puts a {@link ProvisionalMark} in place of the time until which the value is fresh. */
+    /** Combines the time until which the value is fresh with a {@link ProvisionalMark}. */
     public Extension provisionalMark(long clientExpireAtMs, long deadlineMs) {
-        return freshUntilMs(ProvisionalMark.of(clientExpireAtMs, deadlineMs));
+        return freshUntilMs(ProvisionalMark.of(clientExpireAtMs, deadlineMs, freshUntilMs));
     }
 
     public Extension withoutProvisionalMark() {
-        return ProvisionalMark.is(freshUntilMs) ? freshUntilMs(ALWAYS) : this;
+        return freshUntilMs(ProvisionalMark.strip(freshUntilMs));
     }
 
     /** Sets the entry's mark, which has no value. */
@@ -275,10 +275,9 @@ public final class Extension {
         return Memory.toArray(extension, length(extension));
     }
 
-    /** Returns until when the value is fresh, in Unix milliseconds. */
+    /** Like {@link ProvisionalMark#freshUntilMs}, but a FRESH time within a mark counts as past. */
     public static long freshUntil(long extension) {
-        long field = freshField(extension);
-        return ProvisionalMark.is(field) ? ALWAYS : field;
+        return ProvisionalMark.strip(freshField(extension));
     }
 
     static long freshField(long extension) {

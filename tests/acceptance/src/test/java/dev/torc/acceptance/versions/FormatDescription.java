@@ -62,6 +62,11 @@ final class FormatDescription {
                 .formatHex(new Extension()
                         .provisionalMark(0x3BB_2CC3_D800L, 0x1A2_0000_1234L)
                         .toArray()));
+        formats.line(HexFormat.of()
+                .formatHex(new Extension()
+                        .freshUntilMs(0x1A2_0000_1000L)
+                        .provisionalMark(0x1A2_0010_1234L, 0x1A2_0000_1234L)
+                        .toArray()));
         formats.section("opaque values", FormatLevel.OPAQUE_VALUES);
         formats.effects(opaque.resolve("appendonlydir"));
         return formats.text.toString();

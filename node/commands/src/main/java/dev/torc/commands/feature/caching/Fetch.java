@@ -9,6 +9,7 @@ import dev.torc.commands.feature.blocking.ValueLoader;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -91,7 +92,7 @@ final class Fetch implements ValueLoader {
     }
 
     static boolean isFresh(Call call, long record) {
-        return call.nowMs() <= Extension.freshUntil(Record.extension(record));
+        return call.nowMs() <= ProvisionalMark.freshUntilMs(record);
     }
 
     private void loadOrWait(Call call, long record) {

@@ -181,7 +181,7 @@ final class Exchange {
 
     /** Whether a client has marked the value as old, or its time to be fresh is over. */
     boolean isStale() {
-        return nowMs() > Extension.freshUntil(extension()) && !isVacant();
+        return nowMs() > ProvisionalMark.freshUntilMs(record) && !isVacant();
     }
 
     /** Returns when the entry expires: Unix milliseconds or {@link Record#NEVER}. */
@@ -314,6 +314,9 @@ final class Exchange {
         }
         if (isStale() || isVacant()) {
             extension.read(extension()).freshUntilMs(Extension.ALWAYS);
+            if (ProvisionalMark.isOn(record)) {
+                extension.provisionalMark(expireAtMs(), Record.expireAtMs(record));
+            }
             record = partition().extensions().number(c.db(), key(), record, extension.write(extensionBytes.address()));
             record = ProvisionalExpiry.enforce(c, key(), record);
         }

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.region;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.ValueDigest;
@@ -28,7 +29,7 @@ final class InvalidateMode {
     /** Returns the event of a key, whose partition is locked. A stale value is not the current one. */
     byte[] event(Partition partition, Key key, long nowMs) {
         long record = partition.find(RegionCommands.DB, key, nowMs, Access.OBSERVE);
-        if (record == 0 || Extension.freshUntil(Record.extension(record, Record.layout(record))) < nowMs) {
+        if (record == 0 || ProvisionalMark.freshUntilMs(record) < nowMs) {
             return new byte[] {NO_VALUE};
         }
         ByteBuffer event = ByteBuffer.allocate(VALUE_BYTES).order(ByteOrder.LITTLE_ENDIAN);

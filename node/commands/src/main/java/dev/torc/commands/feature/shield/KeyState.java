@@ -20,10 +20,11 @@ package dev.torc.commands.feature.shield;
  * any, unless forced        a doubtful SET with a long TTL              UNVERIFIED    needs 1
  * any, if forced            such a SET, after signs of a writer         UNVERIFIED    needs 1 above the reserve
  * UNVERIFIED                another value, when no load can be open     FINAL
+ * any                       a SET that replaces a placeholder           as above      what it was at the placeholder
  * any                       any other SET                               FINAL
  * </pre>
  *
- * <p>Every forced round costs one credit, and only a miss that happens without a rule too earns any. A miss of a busy
+ * <p>Every forced round costs one credit, and only a miss that happens without a rule too earns any. A miss of a busy or overtaken
  * key earns nothing, because it may be a part of a forced load. So a key has at most two forced rounds per ordinary
  * one, one per stampede that it has saved, and its {@link #RESERVE}.
  *
@@ -65,6 +66,7 @@ final class KeyState {
     /** Entries expire by the wall clock, which may be this far ahead of the shield's. */
     private static final long SKEW_MS = 20;
 
+    private static final int NONE = -1;
     private static final int EARNED = 2;
 
     /** The credit that only verifications may spend, since they bound the staleness. */
@@ -83,6 +85,17 @@ final class KeyState {
     private State state = State.NEW;
     private int credit;
     private int trust;
+
+    /** The digests of the last value that was kept, and of the last that was verified; 0 if unknown. */
+    private long digest;
+
+    private long verifiedDigest;
+
+    /** Whether two rounds have stored the same value, so that values probably contain no timestamps. */
+    private boolean isRepeatable;
+
+    /** The credit when a load stored what may be a placeholder; {@link #NONE} after any other value. */
+    private int placeholderCredit;
 
     /** Whether no invalidation can have come from a load since the last miss of the quiet key. */
     private boolean isUndisturbed;
@@ -116,6 +129,10 @@ final class KeyState {
         credit = summary == 0 ? RESERVE + EARNED : (int) (summary & CREDIT_MAX);
         backoff.reset((int) (summary & COUNTS) >> CREDIT_BITS);
         trust = 0;
+ digest = 0;
+ verifiedDigest = 0;
+ isRepeatable = false;
+ placeholderCredit = NONE;
         isUndisturbed = false;
         owedUntilMs = summary;
         isForced = false;
@@ -134,11 +151,10 @@ final class KeyState {
     // ---- events
 
     /**
-     * @param digest that of the last value that was kept
      * @param dueMs when the reader's SET is expected at the latest
      */
-    void missed(long digest, long dueMs, long nowMs) {
-        boolean isQuiet = isQuiet(nowMs);
+    void missed(long dueMs, long nowMs) {
+        boolean isQuiet = isQuiet(nowMs) && state != State.OVERTAKEN;
         if (isQuiet) {
             trust = isUndisturbed && !isLoading() ? TRUSTED : trust;
             isUndisturbed = true;
@@ -146,7 +162,8 @@ final class KeyState {
         if (nowMs < owedUntilMs) {
             isForced = true;
             if ((hasValue() || nowMs <= deadlineMs) && nowMs + SKEW_MS >= windowEndMs + delayMs) {
-                backoff.verifying(digest, nowMs);
+                backoff.verifying();
+ verifiedDigest = digest;
                 spend();
                 clearDeadlines();
             }
@@ -162,7 +179,7 @@ final class KeyState {
         backoff.changed(atMs);
         isUndisturbed &= isQuiet(atMs) && !isLoading();
         if (state != State.NEW) {
-            state = isLoading() && !isQuiet(atMs) ? State.OVERTAKEN : State.MISSING;
+            state = isLoading() ? State.OVERTAKEN : State.MISSING;
         }
         owedUntilMs = 0;
         isDropping = false;
@@ -213,7 +230,7 @@ final class KeyState {
     /** @param isReloading whether a later load is under way, so that the round continues */
     void dropped(boolean isReloading, long ttlMs, long nowMs) {
         if (!isDropping) {
-            backoff.dropped(nowMs);
+            backoff.dropped();
             spend();
         }
         isDropping = true;
@@ -224,11 +241,17 @@ final class KeyState {
         loadEnded(nowMs);
     }
 
-    /** Called before {@link #stored} for a value that depends only on its row. No load changes a row. */
-    void rowLoaded(long digest, long nowMs) {
-        if (credit == 0 && trust == 0 && isInWindow(nowMs) && !backoff.hasVerified(digest)) {
-            trust = 1;
+    /** Called before {@link #stored}. The digest is 0 if it is unknown. */
+    void kept(long itsDigest, boolean isLaterThanLastSet, long nowMs) {
+        if (!isLoading()) {
+            // A writer's SET explains a changed row without any invalidation.
+ verifiedDigest = itsDigest == digest ? verifiedDigest : 0;
+        } else if (itsDigest != 0) {
+            isRepeatable |= itsDigest == digest && isLaterThanLastSet;
+            boolean hasRowChanged = isRepeatable && verifiedDigest != 0 && itsDigest != verifiedDigest;
+            trust = hasRowChanged && credit == 0 && trust == 0 && isInWindow(nowMs) ? 1 : trust;
         }
+        digest = itsDigest;
     }
 
     void loadEnded(long nowMs) {
@@ -241,9 +264,11 @@ final class KeyState {
      * @param graceMs how long the value outlives the window, so that one reader can verify it while the others hit
      */
     long stored(ActiveRule rule, long ttlMs, boolean allowsGuess, long graceMs, long nowMs) {
+ backoff.stored(nowMs);
+ trackPlaceholder(ttlMs);
         if (isInWindow(nowMs)) {
             long undelayedMs = Math.max(deadlineMs - delayMs, windowEndMs + graceMs);
-            delayMs = rule.isAdaptive() ? backoff.delayMs(rule.windowMs()) : 0;
+            delayMs = rule.isAdaptive() ? backoff.delayMs() : 0;
             deadlineMs = undelayedMs + delayMs;
         }
         isUndisturbed &= state != State.MISSING;
@@ -266,6 +291,16 @@ final class KeyState {
         owedUntilMs = endMs != 0 && nowMs + ttlMs > endMs ? nowMs + ttlMs : 0;
         isDropping = false;
         return endMs;
+    }
+
+    /** A short-lived value that a long-lived one follows was a placeholder, so its load had not ended. */
+    private void trackPlaceholder(long ttlMs) {
+        if (ttlMs > SHORT_TTL_MS && placeholderCredit != NONE && credit > placeholderCredit) {
+            credit = placeholderCredit;
+            trust = 0;
+            isUndisturbed = false;
+        }
+        placeholderCredit = ttlMs <= SHORT_TTL_MS && isLoading() ? credit : NONE;
     }
 
     /** Pays for one forced round. */
@@ -326,6 +361,10 @@ final class KeyState {
     boolean isInWindow(long nowMs) {
         return nowMs <= windowEndMs;
     }
+
+    boolean differsFromLast(long itsDigest) {
+ return itsDigest != digest;
+ }
 
     boolean isForced() {
         return isForced;

@@ -116,9 +116,10 @@ final class PartitionShield implements DeleteListener {
     /** Returns a key whose state knows of any open window, or null if the key is neither known nor in a window. */
     @Nullable ShieldedKey findForStore(int db, Key name, ActiveRule rule, long nowMs) {
         ShieldedKey key = find(db, name.hash());
+        long delayedUntilMs = inheritDeletes(db, name, rule, nowMs);
         long endMs = Math.max(
                 windowEndMs(db, name, rule, key != null && key.wasMissed(nowMs), nowMs),
-                Math.max(uncountedRaceUntilMs(name.hash(), nowMs), delayedRaceUntilMs(db, name, rule, nowMs)));
+                Math.max(uncountedRaceUntilMs(name.hash(), nowMs), delayedUntilMs));
         if (key == null && endMs == 0) {
             return null;
         }
@@ -218,19 +219,15 @@ final class PartitionShield implements DeleteListener {
         return inheritedUntilMs(db, hash, rule, nowMs) != 0;
     }
 
-    /** Holds a key off if a delete may have overtaken a load that began before this server took the key over. */
-    void holdOffIfInherited(int db, Key key, ActiveRule rule, long nowMs) {
+    /**
+     * Holds a key off if a delete may have overtaken a load that began before this server took the key over. Returns
+     * until when a SET may come that the takeover has delayed beyond the window of that delete, or 0.
+     */
+    private long inheritDeletes(int db, Key key, ActiveRule rule, long nowMs) {
         long untilMs = inheritedUntilMs(db, key.hash(), rule, nowMs);
-        if (untilMs != 0) {
-            heldOff.raise(key.hash(), Math.min(untilMs, shield.outdatedLoads().untilMs(db, key)), nowMs);
-        }
-    }
-
-    /** Returns until when a SET may come that a takeover has delayed beyond the window of a delete, or 0. */
-    private long delayedRaceUntilMs(int db, Key key, ActiveRule rule, long nowMs) {
-        long untilMs = inheritedUntilMs(db, key.hash(), rule, nowMs);
-        long endedMs = untilMs == 0 ? 0 : shield.outdatedLoads().untilMs(db, key);
-        return endedMs != 0 && endedMs < nowMs && nowMs - endedMs <= LoadHistory.LOAD_MS_MAX ? untilMs : 0;
+        long endMs = untilMs == 0 ? 0 : shield.outdatedLoads().untilMs(db, key);
+        heldOff.raise(key.hash(), Math.min(untilMs, endMs), nowMs);
+        return endMs != 0 && endMs < nowMs && nowMs - endMs <= LoadHistory.LOAD_MS_MAX ? untilMs : 0;
     }
 
     /** Notes a load that is told too late. It may be outdated, and its SET may have ended another one. */

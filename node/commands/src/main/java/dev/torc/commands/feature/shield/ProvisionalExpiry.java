@@ -35,7 +35,10 @@ public final class ProvisionalExpiry {
         long marked = 0;
         if (extension != 0 || PartitionShield.of(partition) != null) {
             realMs = limit(call, key, 0, extension, expireAtMs, true);
-            marked = marked(call, extension, expireAtMs, realMs);
+            // Only KEEPTTL and KEEPTAGS pass a mark on, which is the present record's.
+            long kept = ProvisionalMark.isIn(extension) ? partition.findDeadOrAlive(call.db(), key) : 0;
+            long freshMs = kept == 0 ? Extension.freshUntil(extension) : ProvisionalMark.freshUntilMs(kept);
+            marked = marked(call, extension, freshMs, expireAtMs, realMs);
         }
         if (marked == 0) {
             partition.set(call.db(), key, type, 0, value, length, realMs, call.nowMs());
@@ -76,25 +79,25 @@ public final class ProvisionalExpiry {
     private static long expire(Call call, Key key, long record, long clientMs, long realMs) {
         Partition partition = call.partition(key);
         boolean wasMarked = ProvisionalMark.isOn(record);
+        long freshMs = ProvisionalMark.freshUntilMs(record);
         long changed = partition.setExpiry(call.db(), key, record, realMs);
         if (!wasMarked && clientMs == realMs) {
             return changed; // a void mark stays, because a value that is copied in pieces gets its deadline last
         }
         long extension = Record.extension(changed);
-        long marked = marked(call, extension, clientMs, realMs);
+        long marked = marked(call, extension, freshMs, clientMs, realMs);
         return marked == extension ? changed : partition.extensions().number(call.db(), key, changed, marked);
     }
 
     /** Returns an extension with the right mark. The mark replaces a FRESH time that the value will not live to see. */
-    private static long marked(Call call, long extension, long clientMs, long realMs) {
+    private static long marked(Call call, long extension, long freshMs, long clientMs, long realMs) {
         boolean needsMark = clientMs != realMs
-                && Extension.freshUntil(extension) >= realMs
                 && OlderServers.of(call.server()).limit().level() >= FormatLevel.PROVISIONAL_MARKS;
         if (!needsMark && !ProvisionalMark.isIn(extension)) {
             return extension;
         }
         ProvisionalExpiry own = call.states().get(KEY);
-        Extension draft = own.draft.read(extension).withoutProvisionalMark();
+        Extension draft = own.draft.read(extension).freshUntilMs(freshMs);
         return (needsMark ? draft.provisionalMark(clientMs, realMs) : draft).write(own.draftBytes.address());
     }
 

@@ -59,13 +59,7 @@ final class ShieldedKey {
     private long loadedMs;
 
     private long loadMs;
-    private long lastSetMs;
-
-    /** The digest of the last value that was kept. */
-    long digest;
-
-    /** Whether two rounds have stored the same value, so that values probably contain no timestamps. */
-    private boolean isRepeatable;
+    long lastSetMs;
 
     /** The expiry time of the value that is to be refreshed, and when that begins, in Unix milliseconds. */
     long expireAtMs;
@@ -86,8 +80,6 @@ final class ShieldedKey {
         state.reset(summary);
         db = itsDb;
         hash = itsHash;
-        digest = 0;
-        isRepeatable = false;
         missedMs = 0;
         beganWithProbe = false;
         loadMs = 0;
@@ -123,7 +115,7 @@ final class ShieldedKey {
             saved = isRefreshing ? CROWD : readers.hasBeenWoken() ? saved : 0;
         }
         missedMs = nowMs;
-        state.missed(digest, nowMs + rule.history.expectedMs(0), nowMs);
+        state.missed(nowMs + rule.history.expectedMs(0), nowMs);
     }
 
     /** Called when a client finds no value to delete or replace. During a forced load, the shield has misled it. */
@@ -147,15 +139,6 @@ final class ShieldedKey {
         overtakenMs = missedMs;
         spreadMs = missedMs - beganMs;
         isRefreshing = false;
-    }
-
-    /** Notes a value that is kept, before its load {@linkplain #ended ends}. The digest is 0 if it is unknown. */
-    void kept(long itsDigest, long nowMs) {
-        isRepeatable |= state.isLoading() && itsDigest != 0 && itsDigest == digest && nowMs > lastSetMs;
-        if (isRepeatable && itsDigest != 0) {
-            state.rowLoaded(itsDigest, nowMs);
-        }
-        digest = itsDigest;
     }
 
     /** Ends a load whose client has sent its value. */

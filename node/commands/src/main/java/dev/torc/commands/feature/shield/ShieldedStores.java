@@ -39,10 +39,9 @@ public final class ShieldedStores {
         // The look-up reports a value whose tag was invalidated while it was being refreshed.
         boolean exists = call.findMetadata(key, Access.PEEK) != 0;
         long nowMs = shield.shield.nowMs();
-        shield.holdOffIfInherited(call.db(), key, rule, nowMs);
-        boolean isKept = (tags == null || admits(call, shield, key, rule, tags, nowMs))
-                && !shield.isHeldOff(call.db(), key, rule, nowMs);
+        boolean isAdmitted = tags == null || admits(call, shield, key, rule, tags, nowMs);
         ShieldedKey known = shield.findForStore(call.db(), key, rule, nowMs);
+        boolean isKept = isAdmitted && !shield.isHeldOff(call.db(), key, rule, nowMs);
         boolean mayBeWrite = exists;
         if (known != null) {
             long ttlMs = ProvisionalExpiry.ttlMs(call, expireAtMs);
@@ -53,12 +52,13 @@ public final class ShieldedStores {
             boolean isSuspect = known.loads.isSuspect(digest, nowMs)
                     || isOverdue && rule.isAdaptive()
                     || isSurplus && !exists && shield.uncountedRaceUntilMs(key.hash(), nowMs) != 0;
+            boolean differs = known.state.differsFromLast(digest);
             mayBeWrite |= isSurplus && isSuspect;
-            isKept &= !isSuspect || rule.isAdaptive() && !known.drops(digest != known.digest, nowMs);
-            isKept = isKept && survivesDoubt(call, shield, known, digest, ttlMs, nowMs);
+            isKept &= !isSuspect || rule.isAdaptive() && !known.drops(differs, nowMs);
+            isKept = isKept && survivesDoubt(call, shield, known, differs, ttlMs, nowMs);
             boolean isReloading = known.isReloading(nowMs);
             if (isKept) {
-                known.kept(digest, nowMs);
+                known.state.kept(digest, nowMs > known.lastSetMs, nowMs);
             }
             end(call, shield, known, isKept, nowMs);
             if (!isKept) {
@@ -110,11 +110,11 @@ public final class ShieldedStores {
      * @return false if it is the loader's SET, and would undo a writer's
      */
     private static boolean survivesDoubt(
-            Call call, PartitionShield shield, ShieldedKey known, long digest, long ttlMs, long nowMs) {
+            Call call, PartitionShield shield, ShieldedKey known, boolean differs, long ttlMs, long nowMs) {
         if (known.rule.listedMs >= known.beganMs) {
             known.hiddenFromWriter(nowMs);
         }
-        if (known.state.isUnverified() && digest != known.digest) {
+        if (known.state.isUnverified() && differs) {
             known.state.doubtEndsAt(known.wasMissed(nowMs) ? nowMs + known.rule.windowMs() : 0);
         }
         if (!known.wasMissed(nowMs)) {
@@ -122,7 +122,7 @@ public final class ShieldedStores {
         }
         // Verifying a writer's value could replace it with that of a lagging database replica.
         boolean isWrite = known.rule.isAdaptive() && known.isRoundOver(Reader.idOf(call.client()), nowMs);
-        boolean isContested = known.state.hasValue() && digest != known.digest && !isWrite;
+        boolean isContested = known.state.hasValue() && differs && !isWrite;
         long takenOverMs = shield.takenOverMs(known.db, known.hash);
         boolean isInherited =
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
@@ -235,11 +235,8 @@ public final class ShieldedStores {
             }
             tagged.state.windowEndsAt(nowMs - ageMs + rule.windowMs());
         }
-        if (!rule.isAdaptive() && isInherited) {
+        if (rule.rule().isStrict() || !rule.isAdaptive() && (isInherited || shield.hasUncountedLoads(key.hash(), nowMs))) {
             return !mayLackTags && partition.tags().admits(key, tags, since);
-        }
-        if (rule.rule().isStrict() || !rule.isAdaptive() && shield.hasUncountedLoads(key.hash(), nowMs)) {
-            return partition.tags().admits(key, tags, since);
         }
         ShieldedKey known = shield.find(call.db(), key.hash());
         if (known == null

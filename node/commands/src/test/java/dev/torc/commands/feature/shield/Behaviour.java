@@ -95,7 +95,7 @@ record Behaviour(
         return new Behaviour(
                 oneOf(random, Connections.values()),
                 random.nextInt(5) == 0,
-                program(random),
+                program(random, 50, 150, 600, 3_000),
                 random.nextInt(4) == 0,
                 random.nextBoolean(),
                 oneOf(random, 1, 4, 12, 30),
@@ -110,12 +110,32 @@ record Behaviour(
                 47_000);
     }
 
+    /** Returns an application that never rests, and whose commits come every few seconds and become visible late. */
+    static Behaviour busy(SplittableRandom random) {
+        return new Behaviour(
+                oneOf(random, Connections.values()),
+                random.nextInt(5) == 0,
+                program(random, 50, 150, 600),
+                false,
+                random.nextBoolean(),
+                oneOf(random, 1, 3),
+                400,
+                oneOf(random, 5, 20, 60),
+                0,
+                0,
+                600_000,
+                false,
+                oneOf(random, 1_000, 2_000, 5_000),
+                oneOf(random, 100, 400),
+                0);
+    }
+
     /** Returns one reader of a row that never changes, who loads once without a rule. */
     static Behaviour unchanged(SplittableRandom random) {
         return new Behaviour(
                 oneOf(random, Connections.values()),
                 random.nextInt(5) == 0,
-                program(random),
+                program(random, 50, 150, 600, 3_000, 60_000),
                 false,
                 random.nextBoolean(),
                 1,
@@ -131,7 +151,7 @@ record Behaviour(
     }
 
     /** Any commands around a query and a SET. No DEL follows the last SET, or nothing would be cached. */
-    private static List<Step> program(SplittableRandom random) {
+    private static List<Step> program(SplittableRandom random, Integer... longPausesMs) {
         List<Action> actions =
                 new ArrayList<>(random.nextInt(4) == 0 ? List.of(Action.LOCK, Action.RECHECK) : List.of());
         addAny(random, actions, Action.RECHECK, Action.GET, Action.EXISTS, Action.TTL, Action.DEL);
@@ -139,7 +159,7 @@ record Behaviour(
         addAny(random, actions, Action.GET, Action.TTL, Action.SET, Action.SET_NX, Action.DEL);
         actions.add(oneOf(random, Action.SET, Action.SET, Action.SET, Action.SET_NX));
         addAny(random, actions, Action.GET, Action.EXISTS, Action.TTL, Action.SET, Action.EXPIRE);
-        int longPauseMs = oneOf(random, 50, 150, 600, 3_000);
+        int longPauseMs = oneOf(random, longPausesMs);
         return actions.stream()
                 .map(action -> new Step(action, oneOf(random, 0, 0, 0, 0, 1, 10, 1 + random.nextInt(longPauseMs))))
                 .toList();

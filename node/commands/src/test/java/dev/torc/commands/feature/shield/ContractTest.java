@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
  * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and
  * stores it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot
  * value is then served while one reader verifies it, for at most 1.5 L + 10 ms. If writers send no delete, the third
- * invariant leaves a short TTL alone, which then takes the place of W. The applications rest before a chain of
- * verifications gets long enough to be postponed, which {@link InvariantsTest} covers.
+ * invariant leaves a short TTL alone, which then takes the place of W. The writers here commit at random
+ * times, so the bound allows for no backoff. {@link InvariantsTest} covers those with a fixed period.
  *
  * <p>The manual exempts three kinds of stale values, which count only towards the stale reads. In each case, clients
  * that must not be verified again can send the same commands.
@@ -61,22 +61,23 @@ class ContractTest {
 
     private void check(IntStream arbitrarySeeds, IntStream usualSeeds) {
         arbitrarySeeds.forEach(seed -> {
-            checkArbitraryProgram(seed);
+            checkProgram(seed, Behaviour.arbitrary(new SplittableRandom(seed)), 3, 120_000);
             checkUnchangedRow(seed);
+            if (seed % 2 == 0) {
+                checkProgram(seed, Behaviour.busy(new SplittableRandom(seed)), 1, 360_000);
+            }
         });
         usualSeeds.forEach(this::checkUsualApplication);
         assertThat(breaches).isEmpty();
         assertThat(savedStaleReads).isPositive();
     }
 
-    /** Runs three keys for two minutes. */
-    private void checkArbitraryProgram(int seed) {
-        Behaviour behaviour = Behaviour.arbitrary(new SplittableRandom(seed));
+    private void checkProgram(int seed, Behaviour behaviour, int keyCount, int runMs) {
         try (ShieldedServer server = new ShieldedServer("p:*")) {
-            List<SimulatedApplication> keys = IntStream.range(0, 3)
+            List<SimulatedApplication> keys = IntStream.range(0, keyCount)
                     .mapToObj(i -> new SimulatedApplication(server, "p:" + i, behaviour, seed * 3L + i))
                     .toList();
-            run(server, keys, 120_000);
+            run(server, keys, runMs);
             int loadMs = keys.stream().mapToInt(key -> key.longestLoadMs).max().orElseThrow();
             int boundMs = behaviour.lagMs() + loadMs + lifeMs(behaviour, loadMs) + loadMs * 3 / 2 + 10;
             for (int i = 0; i < keys.size(); i++) {
@@ -85,13 +86,14 @@ class ContractTest {
         }
     }
 
-    /** Needs no ledger: in 15 minutes, a chain has at most 32 drops, 32 verifications, and four that back off. */
+    /** Needs no ledger: in 15 minutes between its loads, a chain has at most 32 drops, 32 verifications, and four that back off. */
     private void checkUnchangedRow(int seed) {
         Behaviour behaviour = Behaviour.unchanged(new SplittableRandom(seed));
         try (ShieldedServer server = new ShieldedServer("p:*")) {
             SimulatedApplication key = new SimulatedApplication(server, "p:1", behaviour, seed);
-            run(server, List.of(key), 900_000);
             int loadsMax = behaviour.deletesWhileLoading() ? 1 + 32 + 32 + 4 : 3;
+            int pausesMs = behaviour.program().stream().mapToInt(Behaviour.Step::thenPauseMs).sum();
+            run(server, List.of(key), 900_000 + loadsMax * pausesMs);
             checkAtMost("unchanged seed " + seed + ", " + behaviour, "loads", key.loads, loadsMax);
         }
     }

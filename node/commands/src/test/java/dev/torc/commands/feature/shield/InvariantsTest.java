@@ -40,6 +40,9 @@ class InvariantsTest {
         "20; A set p:1 a#; A del p:1; A get p:1; A set p:1 b#, 5",
         "20; A set p:1 a#; 900; A del p:1; A set p:1 b#, 5",
         "5000; A del p:1; 5000; A set p:1 a#, 5",
+        "45000; A del p:1; A set p:1 a#, 5",
+        "4#000; A del p:1; A get p:1; A set p:1 a#, 5",
+        "A del p:1; 4#000; A get p:1; A del p:1; A set p:1 a#, 5",
         "20; A set p:1 a#; A set p:1 b#; R torc missed p:1; A set p:1 c#; A set p:1 d#, 3",
         "20; B del p:1; A set p:1 a#, 5"
     })
@@ -53,25 +56,81 @@ class InvariantsTest {
         assertThat(rounds).isBetween(1, roundsMax);
     }
 
-    /** These loaders pass for a writer and a reader. Five quadruplings take the window to over half an hour. */
+    /** These loaders pass for a writer and a reader. Five quadruplings postpone a verification by half an hour. */
     @ParameterizedTest
     @CsvSource({
-        "500; A del p:1; A get p:1; A set p:1 v, 10",
-        "500; A del p:1; A get p:1; A set p:1 v#, 37",
-        "9000; B del p:1; B get p:1; A set p:1 v#, 37",
-        "500; A del p:1; A get p:1; A del p:1; A set p:1 v#, 69"
+        "10, 500; A del p:1; A get p:1; A set p:1 v, 5",
+        "10, 500; A del p:1; A get p:1; A set p:1 v#, 5",
+        "10, 9000; B del p:1; B get p:1; A set p:1 v#, 5",
+        "10, 500; A del p:1; A get p:1; A del p:1; A set p:1 v#, 69",
+        "600, 500; A del p:1; A get p:1; A set p:1 v#, 37",
+        "600, A get p:1; A del p:1; A mget p:1 p:1; A set p:1 v; 2500; A exists p:1; A set p:1 v, 37",
+        "600, 9000; B del p:1; B get p:1; A set p:1 v#, 37",
+        "600, 45000; B del p:1; B get p:1; A set p:1 v#, 37",
+        "600, 500; A del p:1; A get p:1; A del p:1; A set p:1 v#, 69",
+        "600, 45000; A del p:1; A get p:1; A del p:1; A set p:1 v#, 69"
     })
-    void aChainOfForcedRoundsDiesOut(String load, int roundsMax) {
+    void aChainOfForcedRoundsDiesOut(int lockSeconds, String load, int roundsMax) {
         int rounds = 0;
         for (int read = 0; read < 1_800; read++) {
             if (server.run("1000; A get p:1").equals(MISS)) {
-                server.run("A set p:1 lock nx ex 10; " + load.replace("#", Integer.toString(rounds++)));
+                server.run("A set p:1 lock nx ex " + lockSeconds);
+                server.run(load.replace("#", Integer.toString(rounds++)));
             }
         }
         assertThat(rounds).isBetween(1, roundsMax);
         assertThat(server.run("31000; B del p:1; A get p:1; A set p:1 old; 2001; A get p:1"))
                 .as("after an independent change")
                 .isEqualTo(MISS);
+    }
+
+    /** Each delete follows a verification as punctually as a loader's would. The value need not even change. */
+    @ParameterizedTest
+    @CsvSource({
+        "p:*, 3000, v, 4000",
+        "p:*, 3000, v#, 4000",
+        "p:*, 5000, v#, 4000",
+        "p:*, 20000, v#, 4000",
+        "p:* within 2000, 5000, v, 2000"
+    })
+    void aWriterWithAFixedPeriodPostponesFewVerifications(String rule, int periodMs, String value, int lifeMsMax) {
+        server.rules(rule);
+        server.run("T client no-touch on");
+        int postponed = 0;
+        for (int change = 0; change < 100; change++) {
+            String store = "A set p:1 " + value.replace("#", Integer.toString(change));
+            int lifeMs = Integer.parseInt(server.run("B del p:1; A get p:1; " + store + "; T pttl p:1").substring(1));
+            assertThat(lifeMs).as("change %d", change).isBetween(1, lifeMsMax);
+            postponed += lifeMs > ContractTest.WINDOW_MS ? 1 : 0;
+            for (int ms = 0; ms < periodMs; ms += 500) {
+                if (server.run("500; A get p:1").equals(MISS)) {
+                    server.run(store);
+                }
+            }
+        }
+        assertThat(postponed).isLessThanOrEqualTo(5);
+    }
+
+    /** Every ten seconds, a request reads the key, changes its row and reads it again, as a loader might. */
+    @Test
+    void aWriterThatIsTheOnlyReaderIsVerifiedWithinFourOfItsPeriods() {
+        server.run("T client no-touch on");
+        for (int change = 0; change < 100; change++) {
+            if (server.run("9500; A get p:1").equals(MISS)) {
+                server.run("A set p:1 v" + change);
+            }
+            String lifeMs = server.run("500; A del p:1; A get p:1; A set p:1 old" + change + "; T pttl p:1");
+            assertThat(Integer.parseInt(lifeMs.substring(1))).isBetween(1, 40_000);
+        }
+    }
+
+    /** Spring's {@code @CachePut} shares the loader's connection, so either SET may be the stale one. */
+    @ParameterizedTest
+    @CsvSource({"old, new", "new, old"})
+    void aWriteAtTheEndOfALoadCostsOneVerification(String first, String second) {
+        server.run("A get p:1; 1500; A set p:1 " + first + "; 1; A set p:1 " + second);
+        assertThat(server.run("2001; A get p:1")).isEqualTo(MISS);
+        assertThat(server.run("1500; A set p:1 new; 60000; A get p:1")).isEqualTo("new");
     }
 
     /** Each commit becomes visible 400 ms after its delete, and even the first delete closely follows a load. */
@@ -166,13 +225,13 @@ class InvariantsTest {
 
     /** A writer whose period is just over the window meets every verification. */
     @ParameterizedTest
-    @ValueSource(strings = {"10; B del p:1; 10; A set p:1 old#", "20; A set p:1 v#; B del p:1"})
+    @ValueSource(strings = {"10; B del p:1; 10; A set p:1 old", "20; A set p:1 v; B del p:1"})
     void aWriterInStepWithTheVerificationsIsTrusted(String verification) {
         server.run("B del p:1; A get p:1; 20; A set p:1 v");
         for (int i = 0; i < 18; i++) {
             assertThat(server.run("2100; A get p:1")).as("change %d", i).isEqualTo(MISS);
-            if (server.run(verification.replace("#", "" + i) + "; A get p:1").equals(MISS)) {
-                server.run("20; A set p:1 old" + i);
+            if (server.run(verification + "; A get p:1").equals(MISS)) {
+                server.run("20; A set p:1 old");
             }
         }
     }
@@ -286,6 +345,12 @@ class InvariantsTest {
         "set p:1 v ex 600 fresh 60000; A ttl p:1, :600",
         "set p:1 v ex 600; A getex p:1 persist; A ttl p:1, :-1",
         "set p:1 v; A persist p:1, :0",
+        "set p:1 v ex 600 fresh 500; A pttl p:1, :600000",
+        "set p:1 v ex 31536000 fresh 1; 1000; A ttl p:1, :31535999",
+        "set p:1 v ex 600 fresh 500; A set p:1 w keepttl; A ttl p:1, :600",
+        "set p:1 v fresh 500; A ttl p:1, :-1",
+        "set p:1 v fresh 500; A expire p:1 60; A copy p:1 p:2; A ttl p:2, :60",
+        "set p:1 v ex 600 fresh 500; 1000; A memcached p:1 ms_p:1_1_MA v; A memcached p:1 mg_p:1_t, HD t599",
         "memcached p:1 mg_p:1_N600; A memcached p:1 ms_p:1_1_MA v; A ttl p:1, :600",
         "set p:1 v; P client capa proxy-reads-exact proxy-reads-watched; P client tracking on; P ttl p:1, :-1",
         "set p:1 v; A expire p:1 60 nx; A ttl p:1, :60",
@@ -305,10 +370,34 @@ class InvariantsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"ttl p:1", "persist p:1", "expire p:1 60", "pexpire p:1 900", "tag p:1 t", "append p:1 w", "set p:1 w keepttl"})
+    void aProvisionalValueIsFreshForAsLongAsItsClientSaid(String command) {
+        server.run("B del p:1; A get p:1; A set p:1 v ex 600 fresh 500; A " + command);
+        assertThat(server.run("500; A memcached p:1 mg_p:1")).isEqualTo("HD");
+        String freshReply = server.run("A fetch p:1");
+        assertThat(server.run("1; A fetch p:1")).isNotEqualTo(freshReply);
+        assertThat(server.run("A memcached p:1 mg_p:1")).contains("X");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"no-touch on", "capa proxy-reads-exact"})
     void aToolThatCopiesKeysSeesTheDeadline(String option) {
         assertThat(server.run("B del p:1; A set p:1 v; T client " + option + "; T pttl p:1"))
                 .isEqualTo(":2000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"p:*, 40000000, :2", "p:* within 200000, 600, :200"})
+    void aFreshTimeThatDoesNotFitIntoTheMarkIsKept(String rule, int ttlSeconds, String ttl) {
+        server.rules(rule);
+        assertThat(server.run("B del p:1; A set p:1 v fresh 500 ex " + ttlSeconds + "; A ttl p:1")).isEqualTo(ttl);
+        assertThat(server.run("500; A memcached p:1 mg_p:1")).isEqualTo("HD");
+        assertThat(server.run("1; A memcached p:1 mg_p:1")).contains("X");
+    }
+
+    @Test
+    void aDistantFreshTimeIsNoMark() {
+        assertThat(server.run("A set q:1 v fresh " + (5L << 60) + "; A memcached q:1 mg_q:1")).isEqualTo("HD");
     }
 
     @Test

@@ -10,7 +10,6 @@ package dev.torc.commands.feature.shield;
  * <ul>
  *   <li>a writer's delete, an expiry and the first miss for two each: a drop and a verification;
  *   <li>an unforced round in which readers waited for one, since it has saved a load;
- *   <li>a writer's SET for one if loaders delete, since the row has changed;
  *   <li>the key's reserve for two.
  * </ul>
  *
@@ -93,7 +92,6 @@ final class Ledger {
     /** A writer's SET after a miss looks like a loader that does not delete, and so earns trust. */
     void writerStored(int nowMs) {
         paidRounds += loadedMs < 0 && behaviour.deletesWhileLoading() ? TRUSTED : 0;
-        paidRounds += behaviour.deletesWhileLoading() ? 1 : 0;
         loaderStored(-1, true, nowMs);
     }
 

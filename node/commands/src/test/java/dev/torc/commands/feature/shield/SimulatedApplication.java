@@ -185,9 +185,12 @@ final class SimulatedApplication {
             } else {
                 Step step = behaviour.program().get(next);
                 wakeMs = nowMs + step.thenPauseMs();
+                int roundBefore = ledger.round();
                 if (run(step.action())) {
                     next++;
                 }
+                // The program's SET ends an unforced round that its own miss began, which would hide the next forced one.
+round = ledger.round() == roundBefore || ledger.isForced() ? round : ledger.round();
             }
         }
 
