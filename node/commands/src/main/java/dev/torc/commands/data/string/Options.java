@@ -190,7 +190,8 @@ public final class Options {
 
     /** Returns until when the value is fresh, Unix milliseconds. */
     static long freshUntilMs(Call call, long options) {
-        long untilMs = has(options, FRESH) ? ExpiryOption.PX.expireAtMs(call, argumentOf(call, FRESH)) : Extension.ALWAYS;
+        long untilMs =
+                has(options, FRESH) ? ExpiryOption.PX.expireAtMs(call, argumentOf(call, FRESH)) : Extension.ALWAYS;
         return untilMs < 1L << 62 ? untilMs : Extension.ALWAYS; // a later time would read as the shield's mark
     }
 

@@ -108,8 +108,8 @@ final class Backoff {
     }
 
     private boolean isTimed() {
- return verifiedMs != 0 && changedMs != 0;
- }
+        return verifiedMs != 0 && changedMs != 0;
+    }
 
     private boolean isEcho() {
         return isTimed() && Math.abs(changedMs - verifiedMs - offsetMs) < TOLERANCE_MS;

@@ -24,9 +24,9 @@ package dev.torc.commands.feature.shield;
  * any                       any other SET                               FINAL
  * </pre>
  *
- * <p>Every forced round costs one credit, and only a miss that happens without a rule too earns any. A miss of a busy or overtaken
- * key earns nothing, because it may be a part of a forced load. So a key has at most two forced rounds per ordinary
- * one, one per stampede that it has saved, and its {@link #RESERVE}.
+ * <p>Every forced round costs one credit, and only a miss that happens without a rule too earns any. A miss of a busy
+ * or overtaken key earns nothing, because it may be a part of a forced load. So a key has at most two forced rounds per
+ * ordinary one, one per stampede that it has saved, and its {@link #RESERVE}.
  *
  * <p>An invalidation during a verification may be the loader's own, and must then not pay for the next one. But a
  * client cannot tell a forced miss from another, and runs the same program for both. So after a round without an
@@ -129,10 +129,10 @@ final class KeyState {
         credit = summary == 0 ? RESERVE + EARNED : (int) (summary & CREDIT_MAX);
         backoff.reset((int) (summary & COUNTS) >> CREDIT_BITS);
         trust = 0;
- digest = 0;
- verifiedDigest = 0;
- isRepeatable = false;
- placeholderCredit = NONE;
+        digest = 0;
+        verifiedDigest = 0;
+        isRepeatable = false;
+        placeholderCredit = NONE;
         isUndisturbed = false;
         owedUntilMs = summary;
         isForced = false;
@@ -150,9 +150,7 @@ final class KeyState {
 
     // ---- events
 
-    /**
-     * @param dueMs when the reader's SET is expected at the latest
-     */
+    /** @param dueMs when the reader's SET is expected at the latest */
     void missed(long dueMs, long nowMs) {
         boolean isQuiet = isQuiet(nowMs) && state != State.OVERTAKEN;
         if (isQuiet) {
@@ -163,7 +161,7 @@ final class KeyState {
             isForced = true;
             if ((hasValue() || nowMs <= deadlineMs) && nowMs + SKEW_MS >= windowEndMs + delayMs) {
                 backoff.verifying();
- verifiedDigest = digest;
+                verifiedDigest = digest;
                 spend();
                 clearDeadlines();
             }
@@ -245,7 +243,7 @@ final class KeyState {
     void kept(long itsDigest, boolean isLaterThanLastSet, long nowMs) {
         if (!isLoading()) {
             // A writer's SET explains a changed row without any invalidation.
- verifiedDigest = itsDigest == digest ? verifiedDigest : 0;
+            verifiedDigest = itsDigest == digest ? verifiedDigest : 0;
         } else if (itsDigest != 0) {
             isRepeatable |= itsDigest == digest && isLaterThanLastSet;
             boolean hasRowChanged = isRepeatable && verifiedDigest != 0 && itsDigest != verifiedDigest;
@@ -264,8 +262,8 @@ final class KeyState {
      * @param graceMs how long the value outlives the window, so that one reader can verify it while the others hit
      */
     long stored(ActiveRule rule, long ttlMs, boolean allowsGuess, long graceMs, long nowMs) {
- backoff.stored(nowMs);
- trackPlaceholder(ttlMs);
+        backoff.stored(nowMs);
+        trackPlaceholder(ttlMs);
         if (isInWindow(nowMs)) {
             long undelayedMs = Math.max(deadlineMs - delayMs, windowEndMs + graceMs);
             delayMs = rule.isAdaptive() ? backoff.delayMs() : 0;
@@ -363,8 +361,8 @@ final class KeyState {
     }
 
     boolean differsFromLast(long itsDigest) {
- return itsDigest != digest;
- }
+        return itsDigest != digest;
+    }
 
     boolean isForced() {
         return isForced;

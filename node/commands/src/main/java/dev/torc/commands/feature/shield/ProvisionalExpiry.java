@@ -91,8 +91,8 @@ public final class ProvisionalExpiry {
 
     /** Returns an extension with the right mark. The mark replaces a FRESH time that the value will not live to see. */
     private static long marked(Call call, long extension, long freshMs, long clientMs, long realMs) {
-        boolean needsMark = clientMs != realMs
-                && OlderServers.of(call.server()).limit().level() >= FormatLevel.PROVISIONAL_MARKS;
+        boolean needsMark =
+                clientMs != realMs && OlderServers.of(call.server()).limit().level() >= FormatLevel.PROVISIONAL_MARKS;
         if (!needsMark && !ProvisionalMark.isIn(extension)) {
             return extension;
         }

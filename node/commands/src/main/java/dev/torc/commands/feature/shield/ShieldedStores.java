@@ -235,7 +235,8 @@ public final class ShieldedStores {
             }
             tagged.state.windowEndsAt(nowMs - ageMs + rule.windowMs());
         }
-        if (rule.rule().isStrict() || !rule.isAdaptive() && (isInherited || shield.hasUncountedLoads(key.hash(), nowMs))) {
+        if (rule.rule().isStrict()
+                || !rule.isAdaptive() && (isInherited || shield.hasUncountedLoads(key.hash(), nowMs))) {
             return !mayLackTags && partition.tags().admits(key, tags, since);
         }
         ShieldedKey known = shield.find(call.db(), key.hash());

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
  * <p><b>Staleness.</b> Let L be the longest load. A stale load reads its row within the lag after the commit, and
  * stores it within L. The window closes at most W later, where W is two seconds or twice the time of slow loads. A hot
  * value is then served while one reader verifies it, for at most 1.5 L + 10 ms. If writers send no delete, the third
- * invariant leaves a short TTL alone, which then takes the place of W. The writers here commit at random
- * times, so the bound allows for no backoff. {@link InvariantsTest} covers those with a fixed period.
+ * invariant leaves a short TTL alone, which then takes the place of W. The writers here commit at random times, so the
+ * bound allows for no backoff. {@link InvariantsTest} covers those with a fixed period.
  *
  * <p>The manual exempts three kinds of stale values, which count only towards the stale reads. In each case, clients
  * that must not be verified again can send the same commands.
@@ -86,13 +86,18 @@ class ContractTest {
         }
     }
 
-    /** Needs no ledger: in 15 minutes between its loads, a chain has at most 32 drops, 32 verifications, and four that back off. */
+    /**
+     * Needs no ledger: in 15 minutes between its loads, a chain has at most 32 drops, 32 verifications, and four that
+     * back off.
+     */
     private void checkUnchangedRow(int seed) {
         Behaviour behaviour = Behaviour.unchanged(new SplittableRandom(seed));
         try (ShieldedServer server = new ShieldedServer("p:*")) {
             SimulatedApplication key = new SimulatedApplication(server, "p:1", behaviour, seed);
             int loadsMax = behaviour.deletesWhileLoading() ? 1 + 32 + 32 + 4 : 3;
-            int pausesMs = behaviour.program().stream().mapToInt(Behaviour.Step::thenPauseMs).sum();
+            int pausesMs = behaviour.program().stream()
+                    .mapToInt(Behaviour.Step::thenPauseMs)
+                    .sum();
             run(server, List.of(key), 900_000 + loadsMax * pausesMs);
             checkAtMost("unchanged seed " + seed + ", " + behaviour, "loads", key.loads, loadsMax);
         }

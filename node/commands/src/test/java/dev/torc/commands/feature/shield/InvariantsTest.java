@@ -99,7 +99,8 @@ class InvariantsTest {
         int postponed = 0;
         for (int change = 0; change < 100; change++) {
             String store = "A set p:1 " + value.replace("#", Integer.toString(change));
-            int lifeMs = Integer.parseInt(server.run("B del p:1; A get p:1; " + store + "; T pttl p:1").substring(1));
+            int lifeMs = Integer.parseInt(server.run("B del p:1; A get p:1; " + store + "; T pttl p:1")
+                    .substring(1));
             assertThat(lifeMs).as("change %d", change).isBetween(1, lifeMsMax);
             postponed += lifeMs > ContractTest.WINDOW_MS ? 1 : 0;
             for (int ms = 0; ms < periodMs; ms += 500) {
@@ -370,7 +371,16 @@ class InvariantsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ttl p:1", "persist p:1", "expire p:1 60", "pexpire p:1 900", "tag p:1 t", "append p:1 w", "set p:1 w keepttl"})
+    @ValueSource(
+            strings = {
+                "ttl p:1",
+                "persist p:1",
+                "expire p:1 60",
+                "pexpire p:1 900",
+                "tag p:1 t",
+                "append p:1 w",
+                "set p:1 w keepttl"
+            })
     void aProvisionalValueIsFreshForAsLongAsItsClientSaid(String command) {
         server.run("B del p:1; A get p:1; A set p:1 v ex 600 fresh 500; A " + command);
         assertThat(server.run("500; A memcached p:1 mg_p:1")).isEqualTo("HD");
@@ -390,14 +400,16 @@ class InvariantsTest {
     @CsvSource({"p:*, 40000000, :2", "p:* within 200000, 600, :200"})
     void aFreshTimeThatDoesNotFitIntoTheMarkIsKept(String rule, int ttlSeconds, String ttl) {
         server.rules(rule);
-        assertThat(server.run("B del p:1; A set p:1 v fresh 500 ex " + ttlSeconds + "; A ttl p:1")).isEqualTo(ttl);
+        assertThat(server.run("B del p:1; A set p:1 v fresh 500 ex " + ttlSeconds + "; A ttl p:1"))
+                .isEqualTo(ttl);
         assertThat(server.run("500; A memcached p:1 mg_p:1")).isEqualTo("HD");
         assertThat(server.run("1; A memcached p:1 mg_p:1")).contains("X");
     }
 
     @Test
     void aDistantFreshTimeIsNoMark() {
-        assertThat(server.run("A set q:1 v fresh " + (5L << 60) + "; A memcached q:1 mg_q:1")).isEqualTo("HD");
+        assertThat(server.run("A set q:1 v fresh " + (5L << 60) + "; A memcached q:1 mg_q:1"))
+                .isEqualTo("HD");
     }
 
     @Test

@@ -189,8 +189,9 @@ final class SimulatedApplication {
                 if (run(step.action())) {
                     next++;
                 }
-                // The program's SET ends an unforced round that its own miss began, which would hide the next forced one.
-round = ledger.round() == roundBefore || ledger.isForced() ? round : ledger.round();
+                // The program's SET ends an unforced round that its own miss began, which would hide the next forced
+                // one.
+                round = ledger.round() == roundBefore || ledger.isForced() ? round : ledger.round();
             }
         }
 
