@@ -28,7 +28,9 @@ class UpPasswordsTest {
     void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled(boolean hasSessions) throws Exception {
         Path file = Files.writeString(home.resolve("for the proxy"), hasSessions ? "slow 200" : "for-the-tenant");
         try (UpProcess up = new UpProcess(
-                        home, "--proxy=sentinel-port 0", "--proxy=" + (hasSessions ? "config " : "tenant batch,password-file=") + file);
+                        home,
+                        "--proxy=sentinel-port 0",
+                        "--proxy=" + (hasSessions ? "config " : "tenant batch,password-file=") + file);
                 RespConnection admin = connect(up.port + 1)) {
             admin.expect("AUTH", adminPassword());
             admin.expect("ACL", "SETUSER", "default", "-flushall");

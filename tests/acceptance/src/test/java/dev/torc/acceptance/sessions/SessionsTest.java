@@ -440,7 +440,9 @@ class SessionsTest {
     void applicationsAreToldThePortsOfProxies() throws IOException {
         cluster.awaitReplica();
         int distance = port(true) - cluster.primary().network().port();
-        int replica = cluster.replica().node().port() + cluster.primary().replicaPort() - cluster.primary().network().port();
+        int replica = cluster.replica().node().port()
+                + cluster.primary().replicaPort()
+                - cluster.primary().network().port();
         RespConnection client = connect(port(false));
         assertThat(say(client, "ROLE")).contains(" " + replica + " ");
         assertThat(say(client, "INFO"))

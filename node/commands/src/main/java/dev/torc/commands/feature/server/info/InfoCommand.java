@@ -78,8 +78,11 @@ public final class InfoCommand {
         if (call.client().hosted() != null) {
             HostedSessions sessions = HostedSessions.of(call.server());
             text = PORT.matcher(text)
-                    .replaceAll(
-                            found -> "${field}" + sessions.portFor(call.client(), Integer.parseInt(found.group(2)), found.group().startsWith("slave")));
+                    .replaceAll(found -> "${field}"
+                            + sessions.portFor(
+                                    call.client(),
+                                    Integer.parseInt(found.group(2)),
+                                    found.group().startsWith("slave")));
         }
         call.reply().verbatim("txt", text.getBytes(StandardCharsets.ISO_8859_1));
     }
