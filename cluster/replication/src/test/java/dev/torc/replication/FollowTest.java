@@ -439,6 +439,21 @@ class FollowTest {
         awaitTrue(() -> replica.isLinked() && replica.ask("dbsize").equals(":0"));
     }
 
+    /** A script overshoots the limit, so the next command evicts, and that is the replica's acknowledgement. */
+    @Test
+    void aFullCacheDoesNotStallAcknowledgements() throws IOException {
+        Node primary = node();
+        replicaOf(primary);
+        assertThat(primary.ask("config set maxmemory 4mb maxmemory-policy allkeys-lru min-replicas-to-ack 1"))
+                .isEqualTo("+OK");
+
+        for (int i = 0; i < 100; i++) {
+            assertThat(primary.ask("eval return(redis.call([[setrange]],KEYS[1],99999,1)) 1 k" + i))
+                    .isEqualTo(":100000");
+        }
+        assertThat(primary.info("evicted_keys")).isNotEqualTo("0");
+    }
+
     @Test
     void chainedReplicaFollowsToo() throws IOException {
         Node first = node();

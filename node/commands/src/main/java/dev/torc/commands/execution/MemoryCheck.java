@@ -4,6 +4,7 @@ import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
@@ -47,9 +48,16 @@ final class MemoryCheck implements AdmissionCheck {
         if (!hasTried && memory.maxmemory() != 0) {
             hasTried = true;
             long bytes = demand.memoryBytes();
-            isFull = !memory.hasRoomAtHand(bytes) && !evict(bytes, demand.firstPartition(hash), call.nowMs());
+            isFull = !memory.hasRoomAtHand(bytes)
+                    && (bytes > 0 || !leavesEvictionToWriters(call.spec()))
+                    && !evict(bytes, demand.firstPartition(hash), call.nowMs());
         }
         return !isFull;
+    }
+
+    /** With local reads, a read that evicts would wait for the replicas like a write. */
+    private boolean leavesEvictionToWriters(CommandSpec spec) {
+        return spec.isReadonly() && server.replication().gate().hasReadLeases();
     }
 
     /** Whether memory was full when the running command was admitted. */

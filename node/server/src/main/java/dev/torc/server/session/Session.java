@@ -258,7 +258,8 @@ class Session implements ConnectionHandler, ClientConnection {
         boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE) && !context.log.mayTellOf(after);
         long copied = context.writes.end(client) ? context.held.askSuccessors() : Long.MIN_VALUE;
         long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
-        if (until > Long.MIN_VALUE && !broken) {
+        // Any command may evict. A replica that was held for that would wait for its own acknowledgement.
+        if (until > Long.MIN_VALUE && !broken && !client.replica()) {
             heldUntil = until;
             heldSinceNs = context.server.nanoTime(); // the turn may have begun before a long script
             held = true;
