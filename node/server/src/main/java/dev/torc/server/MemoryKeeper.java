@@ -11,9 +11,6 @@ import org.slf4j.Logger;
 final class MemoryKeeper implements AutoCloseable {
     private static final long IDLE_NS = 100_000_000;
 
-    /** The pause while the number of pages in use and of idle pages stays the same. */
-    private static final long SETTLED_NS = 1_000_000_000;
-
     /** Pages given back at a time: 16 MiB, some tens of microseconds. */
     private static final int TRIM_PAGES = 256;
 
@@ -37,8 +34,6 @@ final class MemoryKeeper implements AutoCloseable {
     }
 
     private void run() {
-        long lastHeld = -1;
-        long lastIdle = -1;
         while (!stopped) {
             try {
                 while (!stopped && pages.prepare()) {
@@ -52,11 +47,7 @@ final class MemoryKeeper implements AutoCloseable {
             } catch (RuntimeException e) {
                 log.warn("memory housekeeping failed", e);
             }
-            long held = pages.heldBytes();
-            long idle = pages.idleBytes();
-            LockSupport.parkNanos(this, held == lastHeld && idle == lastIdle ? SETTLED_NS : IDLE_NS);
-            lastHeld = held;
-            lastIdle = idle;
+            LockSupport.parkNanos(this, IDLE_NS);
         }
     }
 
