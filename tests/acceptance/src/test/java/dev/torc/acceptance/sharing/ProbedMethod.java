@@ -81,8 +81,10 @@ final class ProbedMethod implements CodeTransform {
                 && field.type().stringValue().matches("\\[.*|Ljava/(util/(?!function).*|lang/Object;)");
     }
 
+    /** Housekeeping and the exchange of eviction hints are paced by time, however many commands run. */
     private static boolean isBackground(InvokeInstruction call) {
-        return call.owner().name().equalsString("dev/torc/transport/LoopTask");
+        return call.owner().name().equalsString("dev/torc/transport/LoopTask")
+                || call.owner().name().equalsString("dev/torc/store/SharedUses$Peer");
     }
 
     private static String site(FieldInstruction field) {

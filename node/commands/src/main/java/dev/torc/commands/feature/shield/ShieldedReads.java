@@ -129,7 +129,7 @@ public final class ShieldedReads {
      * nobody waits for it in turn. Returns whether it is postponed.
      */
     public static boolean awaitsForcedLoad(Call call) {
-        if (PartitionShield.of(call.keyspace().partition(0)) == null
+        if (PartitionShield.of(call.partition(call.key(1))) == null
                 || Reader.find(call.client()) instanceof Reader reader && reader.hasWaited()) {
             return false;
         }
