@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.RespConnection;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -201,6 +204,36 @@ class HeldRepliesTest {
             });
 
             assertThat(worker.reply()).startsWith("-UNCERTAIN");
+        }
+    }
+
+    /** Each message waits until the silent holder's lease has expired, and only the first one's time passes. */
+    @Test
+    void aLargeMessageDoesNotWaitForLaterOnes() throws Exception {
+        TorcServer torc = start(true, "appendonly yes", "event-loops 1");
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+        Duration step = Duration.ofNanos(ReplyGate.READ_LEASE_WAIT_NS * 2 / 3);
+        String first = "1".repeat(300_000);
+        String second = "2".repeat(300_000);
+        try (RespConnection subscriber = new RespConnection("127.0.0.1", port, 60_000);
+                RespConnection publisher = new RespConnection("127.0.0.1", port, 60_000)) {
+            FollowTest.awaitTrue(() -> !publisher.call("SET", "a", "0").isError());
+            subscriber.expect("SUBSCRIBE", "large");
+            leader.grantReadLeases(true, false, Map.of("a replica that never answers", nowNs + HOUR.toNanos()));
+            for (String message : List.of(first, second)) {
+                publisher.expect("PUBLISH", "large", message);
+                for (int task = 0; task < 4; task++) { // the loop delivers it, and starts its fence in three tasks
+                    torc.awaitLoops();
+                }
+                pass(step, torc);
+            }
+
+            assertThat(subscriber.read().items().getLast().text()).isEqualTo(first);
+            assertThat(publisher.call("CLIENT", "LIST", "TYPE", "pubsub").text())
+                    .containsPattern(" omem=[1-9]");
+            leader.grantReadLeases(true, false, Map.of());
+            assertThat(subscriber.read().items().getLast().text()).isEqualTo(second);
         }
     }
 

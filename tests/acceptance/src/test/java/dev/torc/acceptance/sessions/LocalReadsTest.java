@@ -22,8 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -256,48 +254,6 @@ class LocalReadsTest {
         assertThat(say(replica, "FT.SEARCH index * NOCONTENT")).endsWith("doc:1");
         assertThat(say(primary, "INFO commandstats")).contains("cmdstat_torc|search");
         primary.expect("FT.DROPINDEX", "index");
-    }
-
-    /** The replica gets the first write but not the second, so only the first message can commit. */
-    @Test
-    void aLargeMessageDoesNotWaitForLaterOnes() throws IOException {
-        RespConnection subscriber = connect(cluster.primary().node().port());
-        RespConnection writer = connect(cluster.primary().node().port());
-        RespConnection publisher = connect(cluster.primary().node().port());
-        say(subscriber, "SUBSCRIBE large");
-        CompletableFuture<Boolean> published = new CompletableFuture<>();
-        CompletableFuture<Boolean> repaired = new CompletableFuture<>();
-        AtomicLong firstEnd = new AtomicLong();
-        cluster.primary()
-                .network()
-                .changeRequests(request -> published.join() && !repaired.isDone()
-                        ? acknowledgingAtMost(firstEnd.get(), request)
-                        : request);
-        try {
-            for (RespConnection each : List.of(primary, writer)) {
-                long before = count("slave_repl_offset");
-                post(each, "INCR messages");
-                await().until(() -> count("slave_repl_offset") > before);
-                publisher.expect("PUBLISH", "large", "x".repeat(300_000));
-                firstEnd.compareAndSet(0, info(publisher, "replication", "master_repl_offset:"));
-            }
-            published.complete(true);
-
-            assertThat(read(subscriber, 1)).endsWith("x");
-            assertThat(say(publisher, "CLIENT LIST TYPE pubsub")).containsPattern(" omem=[1-9]");
-        } finally {
-            published.complete(true);
-            repaired.complete(true);
-        }
-        assertThat(read(subscriber, 1)).endsWith("x");
-        cluster.failOver();
-    }
-
-    private static String acknowledgingAtMost(long position, String requests) {
-        return Pattern.compile("\nACK\r\n.\\d+\r\n(\\d+)").matcher(requests).replaceAll(ack -> {
-            String capped = Long.toString(Math.min(position, Long.parseLong(ack.group(1))));
-            return "\nACK\r\n\\$" + capped.length() + "\r\n" + capped;
-        });
     }
 
     @Test
