@@ -26,7 +26,10 @@ final class ReadLeases {
     /** After this time without a lapse, earlier ones are forgotten. */
     private static final long PROBATION_NANOS = 30_000_000_000L;
 
-    private record Bar(long untilNanos, long nextNanos) {}
+    /** When all replicas lag together, the likely cause is a large write, so they are blamed only if it recurs. */
+    private static final int FREE_JOINT_LAPSES = 3;
+
+    private record Bar(long untilNanos, long nextNanos, int jointLapses) {}
 
     private final Map<String, Long> untilByProcess = new HashMap<>();
     private final Map<String, Bar> barsByNode = new HashMap<>();
@@ -34,6 +37,7 @@ final class ReadLeases {
     private final Consumer<String> log;
     private long renewedNanos;
     private long excusedUntilNanos;
+    private long jointUntilNanos;
 
     ReadLeases(Consumer<String> log) {
         this.log = log;
@@ -54,7 +58,10 @@ final class ReadLeases {
     Map<String, Long> renew(List<ReplicaProgress> candidates, long limitNanos, long now) {
         boolean allLag = renewed.size() > 1
                 && candidates.stream().allMatch(replica -> now - currentNanos(replica) > GRANT_LAG_NANOS);
-        if (allLag || now - renewedNanos > GRANT_LAG_NANOS) {
+        if (allLag) {
+            jointUntilNanos = now + RENEWAL_LAG_NANOS;
+        }
+        if (now - renewedNanos > GRANT_LAG_NANOS) {
             excuse(now);
         }
         renewedNanos = now;
@@ -91,11 +98,17 @@ final class ReadLeases {
 
     /** The first lapse is free, because a restart causes one too. */
     private void bar(String node, long now) {
-        long nanos = barsByNode.get(node) instanceof Bar last ? last.nextNanos : 0;
+        Bar last = barsByNode.getOrDefault(node, new Bar(now, 0, 0));
+        long nanos = last.nextNanos;
+        if (now < jointUntilNanos && last.jointLapses < FREE_JOINT_LAPSES) {
+            barsByNode.put(node, new Bar(now, nanos, last.jointLapses + 1));
+            return;
+        }
         if (nanos > 0) {
             log.accept("Replica " + node + " keeps falling behind, so it gets no read lease for "
                     + nanos / 1_000_000_000 + " s");
         }
-        barsByNode.put(node, new Bar(now + nanos, Math.clamp(2 * nanos, MIN_BAR_NANOS, MAX_BAR_NANOS)));
+        barsByNode.put(
+                node, new Bar(now + nanos, Math.clamp(2 * nanos, MIN_BAR_NANOS, MAX_BAR_NANOS), last.jointLapses));
     }
 }

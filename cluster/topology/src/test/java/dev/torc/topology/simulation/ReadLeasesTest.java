@@ -191,6 +191,20 @@ class ReadLeasesTest {
     }
 
     @Test
+    void replicasThatFlapTogetherAreLeftOut() {
+        int leased = 0;
+        for (int flap = 0; flap < 30; flap++) {
+            leased += primary.replication.leases.holders() > 0 ? 1 : 0;
+            List.of(near, far).forEach(SimulatedNode::stop);
+            world.run(SECOND);
+            List.of(near, far).forEach(SimulatedNode::resume);
+            world.run(2 * SECOND);
+        }
+
+        assertThat(leased).isBetween(2, 12);
+    }
+
+    @Test
     void leasesExpireBeforeSlotsLeave() {
         List.of("s1", "s2", "s3").forEach(id -> world.start(id, new Journal()));
         world.run(2 * SECOND);
