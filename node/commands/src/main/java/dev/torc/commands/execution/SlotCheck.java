@@ -279,8 +279,7 @@ final class SlotCheck implements AdmissionCheck {
         }
         handOvers.redirected(call.client(), view);
         ClusterEndpoints endpoints = new ClusterEndpoints(settings, call.client());
-        String host = endpoints.host(shard.primary());
-        return refuse(Errors.moved(slot, (host == null ? "" : host) + ":" + endpoints.port(shard.primary())));
+        return refuse(Errors.moved(slot, endpoints.redirectTo(shard.primary())));
     }
 
     private static Verdict refuse(String error) {

@@ -2,6 +2,7 @@ package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.settings.ClusterSettings;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Addresses of a cluster's nodes as one client should use them. */
@@ -38,5 +39,10 @@ public final class ClusterEndpoints {
     /** Whether {@code type} is the preferred endpoint type. */
     public boolean prefers(String type) {
         return settings.preferredEndpointType.is(type);
+    }
+
+    /** Returns {@code host:port} for a MOVED or ASK redirect. An empty host means the one that the client used. */
+    public String redirectTo(ClusterView.Node node) {
+        return Objects.requireNonNullElse(host(node), "") + ":" + port(node);
     }
 }

@@ -175,8 +175,7 @@ public final class LeasedReads {
             return Errors.SLOT_NOT_SERVED.text();
         }
         ClusterEndpoints endpoints = new ClusterEndpoints(server.settings().cluster, call.client());
-        String host = Objects.requireNonNullElse(endpoints.host(shard.primary()), "");
-        return "ASK " + slot + " " + host + ":" + endpoints.port(shard.primary());
+        return "ASK " + slot + " " + endpoints.redirectTo(shard.primary());
     }
 
     /** Counts a read whose reply this primary holds until a commit. */

@@ -245,7 +245,9 @@ public final class LocalReads {
     }
 
     void countWaitAtPrimary() {
-        countsAsReplica = false;
+        if (countsAsReplica) { // all event loops share its cache line
+            countsAsReplica = false;
+        }
         counter(Outcome.WAITED).increment();
     }
 
