@@ -439,6 +439,23 @@ class FollowTest {
         awaitTrue(() -> replica.isLinked() && replica.ask("dbsize").equals(":0"));
     }
 
+    @Test
+    void aRestartedReplicaFollowsAPrimaryThatWasFlushedMeanwhile() throws IOException {
+        Node primary = node("repl-backlog-size 1mb");
+        Node replica = node("appendonly yes", "replicaof 127.0.0.1 " + primary.port);
+        awaitTrue(replica::isLinked);
+        primary.ask("set a 1");
+        awaitTrue(() -> replica.ask("get a").equals("1"));
+        replica.stop();
+        primary.ask("debug populate 60000 key 400"); // overflows the backlog
+        primary.ask("flushall");
+
+        replica.start();
+
+        awaitTrue(() -> replica.isLinked() && replica.ask("dbsize").equals(":0"));
+        assertThat(primary.info("sync_full")).isEqualTo("2");
+    }
+
     /** A script overshoots the limit, so the next command evicts, and that is the replica's acknowledgement. */
     @Test
     void aFullCacheDoesNotStallAcknowledgements() throws IOException {

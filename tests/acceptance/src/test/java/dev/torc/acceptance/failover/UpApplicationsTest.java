@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.UpProcess;
+import dev.torc.app.cluster.MachineProblems;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
@@ -120,6 +121,16 @@ class UpApplicationsTest {
     void loadBalancersFindThePrimary() throws IOException {
         URI page = URI.create("http://" + TestCluster.HOST + ":" + up.adminPort + "/health/primary");
         assertThat(page.toURL().openStream()).hasContent("primary");
+    }
+
+    @Nightly
+    @Test
+    void aMachineWhoseSentinelPortIsTakenStartsAndReportsIt(@TempDir Path other) throws IOException {
+        try (UpProcess _ = new UpProcess(other, "--proxy=sentinel-port " + up.port)) {
+            TestCluster.await("the problem is reported")
+                    .untilAsserted(() -> assertThat(MachineProblems.read(other.resolve("the data/run/problems")))
+                            .anyMatch(problem -> problem.contains("Port " + up.port + " is unavailable")));
+        }
     }
 
     /** The port cannot be reserved, because outgoing connections use the same range. */
