@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.acceptance.failover.RedirectedConnections.Reads;
 import dev.torc.acceptance.history.Linearizability;
 import dev.torc.acceptance.history.Linearizability.Verdict;
 import dev.torc.acceptance.history.LossBound;
@@ -79,7 +80,7 @@ final class FaultRounds implements AutoCloseable {
         }
         List<String> story = new ArrayList<>();
         try (Histories histories =
-                        new Histories(cluster, "r" + rounds + (isStrict ? "s" : "a"), random, hasLocalReads);
+                        new Histories(cluster, "r" + rounds + (isStrict ? "s" : "a"), random, readsDuring(faults));
                 LargeWrites large = new LargeWrites(cluster, rounds)) {
             histories.awaitSuccess();
             awaitLocalReads();
@@ -134,6 +135,15 @@ final class FaultRounds implements AutoCloseable {
                     .sum();
         }
         return sum;
+    }
+
+    private Reads readsDuring(List<Fault> faults) {
+        if (!hasLocalReads) {
+            return Reads.AT_PRIMARY;
+        }
+        return faults.contains(Fault.OLDER_NODE) || faults.contains(Fault.LOCAL_READS_TURNED_OFF)
+                ? Reads.WHERE_PROMISED
+                : Reads.AT_ANY_NODE;
     }
 
     private void check(Map<String, List<Operation>> histories, List<String> story) {

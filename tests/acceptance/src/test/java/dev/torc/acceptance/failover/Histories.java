@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.acceptance.failover.RedirectedConnections.Reads;
 import dev.torc.acceptance.history.Operation;
 import dev.torc.acceptance.history.Operation.Kind;
 import dev.torc.peers.RespConnection;
@@ -29,7 +30,7 @@ final class Histories implements AutoCloseable {
 
     private final TestCluster cluster;
     private final String name;
-    private final boolean readsAnywhere;
+    private final Reads reads;
     private final long startNs = System.nanoTime();
     private final AtomicLong values = new AtomicLong();
     private final Map<String, List<Operation>> operations = new ConcurrentHashMap<>();
@@ -40,11 +41,11 @@ final class Histories implements AutoCloseable {
 
     /** Begins. @param name of the keys, which nobody else uses */
     Histories(TestCluster cluster, String name, Random random) {
-        this(cluster, name, random, false);
+        this(cluster, name, random, Reads.AT_PRIMARY);
     }
 
-    Histories(TestCluster cluster, String name, Random random, boolean readsAnywhere) {
-        this.readsAnywhere = readsAnywhere;
+    Histories(TestCluster cluster, String name, Random random, Reads reads) {
+        this.reads = reads;
         this.cluster = cluster;
         this.name = name;
         for (int i = 0; i < KEYS; i++) {
@@ -69,7 +70,7 @@ final class Histories implements AutoCloseable {
 
     private void run(Random random, int timeoutMs) {
         try (RedirectedConnections connections = new RedirectedConnections(cluster.clientPorts(), timeoutMs, random)) {
-            connections.readAnywhere(readsAnywhere);
+            connections.read(reads);
             while (!stopped) {
                 TimeUnit.MICROSECONDS.sleep(random.nextLong(2 * PAUSE_US));
                 String key = key(random.nextInt(KEYS));

@@ -26,7 +26,7 @@ final class RedirectedConnections implements AutoCloseable {
     private final Map<Integer, Open> open = new HashMap<>();
     private final Map<String, Integer> owners = new HashMap<>();
     private String server = "";
-    private boolean readsAnywhere;
+    private Reads reads = Reads.AT_PRIMARY;
 
     RedirectedConnections(List<Integer> ports, int timeoutMs, Random random) {
         this.ports = ports;
@@ -34,13 +34,22 @@ final class RedirectedConnections implements AutoCloseable {
         this.random = random;
     }
 
-    /** Sends READONLY on new connections, and each GET to a random node first. */
-    void readAnywhere(boolean isOn) {
-        readsAnywhere = isOn;
+    /** Except at the primary, each GET goes to a random node first. */
+    enum Reads {
+        AT_PRIMARY,
+        /** With READONLY alone, as cluster clients do. */
+        AT_ANY_NODE,
+        /** As a proxy does, which is safe even if a node is older or has the setting off. */
+        WHERE_PROMISED
+    }
+
+    void read(Reads where) {
+        reads = where;
     }
 
     /** Returns null if the node that was asked does not run, or too many redirects came; nothing was executed then. */
     @Nullable RespReply call(String key, String... command) {
+        boolean readsAnywhere = reads != Reads.AT_PRIMARY;
         int any = ports.get(random.nextInt(ports.size()));
         int port = readsAnywhere && command[0].equals("GET") ? any : owners.getOrDefault(key, any);
         for (int i = 0; i < REDIRECTS; i++) {
@@ -70,7 +79,7 @@ final class RedirectedConnections implements AutoCloseable {
 
     private @Nullable RespReply callAt(int port, String... command) {
         try {
-            if (readsAnywhere && random.nextInt(100) == 0 && open.remove(port) instanceof Open old) {
+            if (reads != Reads.AT_PRIMARY && random.nextInt(100) == 0 && open.remove(port) instanceof Open old) {
                 old.connection.close(); // the next connection learns whether the setting is back on
             }
             Open node = open.get(port);
@@ -90,10 +99,10 @@ final class RedirectedConnections implements AutoCloseable {
         }
     }
 
-    /** Without the promise that a proxy gets, a replica's reads may be stale: it is older, or has the setting off. */
-    private static boolean allowLocalReads(RespConnection connection) {
+    private boolean allowLocalReads(RespConnection connection) {
         return connection.call("READONLY").kind() == '+'
-                && (connection
+                && (reads == Reads.AT_ANY_NODE
+                        || connection
                                 .call("CLIENT", "CAPA", "proxy-reads-exact")
                                 .text()
                                 .equals(ProxyConnections.LOCAL_READS)
@@ -104,7 +113,7 @@ final class RedirectedConnections implements AutoCloseable {
         RespConnection connection = new RespConnection(TestCluster.HOST, port, timeoutMs);
         String info = connection.call("INFO", "server").text();
         int from = info.indexOf("run_id:");
-        if (from < 0 || readsAnywhere && !allowLocalReads(connection)) {
+        if (from < 0 || reads != Reads.AT_PRIMARY && !allowLocalReads(connection)) {
             connection.close();
             throw new IOException("port " + port + " does not answer");
         }
