@@ -440,20 +440,24 @@ class FollowTest {
     }
 
     @Test
-    void aRestartedReplicaFollowsAPrimaryThatWasFlushedMeanwhile() throws IOException {
-        Node primary = node("repl-backlog-size 1mb");
-        Node replica = node("appendonly yes", "replicaof 127.0.0.1 " + primary.port);
-        awaitTrue(replica::isLinked);
+    void aReplicaFollowsAPrimaryThatRestartedAndWasThenFlushed() throws IOException {
+        Node primary = node("appendonly yes", "repl-backlog-size 1mb");
+        Node replica = replicaOf(primary);
         primary.ask("set a 1");
         awaitTrue(() -> replica.ask("get a").equals("1"));
-        replica.stop();
-        primary.ask("debug populate 60000 key 400"); // overflows the backlog
+        replica.ask("config set masteruser absent masterauth wrong");
+        primary.stop();
+        primary.start();
+        awaitTrue(() -> primary.ask("set a 2").equals("+OK"));
+        replicaOf(primary); // keeps the history going without files
+        primary.ask("config set appendonly no");
+        primary.ask("debug populate 25000 key 4000"); // overflows the backlog
         primary.ask("flushall");
 
-        replica.start();
+        replica.ask("config set masteruser default");
 
         awaitTrue(() -> replica.isLinked() && replica.ask("dbsize").equals(":0"));
-        assertThat(primary.info("sync_full")).isEqualTo("2");
+        assertThat(primary.info("sync_partial_err")).isNotEqualTo("0");
     }
 
     /** A script overshoots the limit, so the next command evicts, and that is the replica's acknowledgement. */
