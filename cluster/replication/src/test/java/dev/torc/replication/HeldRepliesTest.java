@@ -237,6 +237,54 @@ class HeldRepliesTest {
         }
     }
 
+    @Test
+    void withLocalReadsAConnectionRunsAheadAndEachReplyWaitsForItsOwnWrite() throws Exception {
+        TorcServer torc = start(true, "appendonly yes", "appendfsync always");
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+        leader.grantReadLeases(true, false, Map.of());
+        CompletableFuture<Boolean> firstSync = new CompletableFuture<>();
+        try (TestClient writer = new TestClient(port);
+                TestClient observer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            diskRuns = firstSync;
+            writer.send("incr a\r\n");
+            FollowTest.awaitTrue(() -> firstSync.getNumberOfDependents() > 0);
+            diskRuns = new CompletableFuture<>();
+            for (String command : List.of("echo", "decr", "del")) {
+                writer.send(command + " a\r\n");
+                FollowTest.awaitTrue(() -> observer.ask("info commandstats").contains("cmdstat_" + command));
+            }
+
+            firstSync.complete(true);
+            assertThat(writer.reply() + writer.reply()).isEqualTo(":1a");
+
+            leader.requireAcknowledgements(List.of("a replica that never answers"));
+            diskRuns.complete(true);
+            FollowTest.awaitTrue(() -> {
+                pass(Duration.ofSeconds(1), torc);
+                return !HeldReplies.areAny(torc.state());
+            });
+            assertThat(writer.reply()).startsWith("-UNCERTAIN");
+            assertThat(writer.bytesToTheEnd()).isZero();
+        } finally {
+            firstSync.complete(true);
+        }
+    }
+
+    @Test
+    void aHeldPipelineKeepsAFullSizeReadBuffer() throws Exception {
+        start(false, "appendonly yes", "appendfsync always");
+        try (TestClient writer = new TestClient(port);
+                TestClient observer = new TestClient(port)) {
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            diskRuns = new CompletableFuture<>();
+            writer.send("set a 1\r\nset a");
+
+            FollowTest.awaitTrue(() -> observer.ask("client list").matches("(?s).* qbuf=5 qbuf-free=\\d{5,} .*"));
+        }
+    }
+
     private interface Scene {
         void play() throws IOException;
     }

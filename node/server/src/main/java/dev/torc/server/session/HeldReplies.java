@@ -5,6 +5,7 @@ import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.persistence.LoopLog;
+import dev.torc.server.session.ReplyHolds.Hold;
 import dev.torc.transport.EventLoop;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of one loop whose replies wait for the disk ({@code appendfsync always}) or for replicas
+ * The turns of one loop whose replies wait for the disk ({@code appendfsync always}) or for replicas
  * ({@link dev.torc.commands.call.environment.ReplyGate}), in the order of their positions. Those that wait for the
  * {@link Successors} too have a queue of their own, so that they hold up no other.
  */
@@ -34,9 +35,9 @@ public final class HeldReplies {
     private final ServerState server;
     private final EventLoop loop;
     private final LoopLog log;
-    private final ArrayDeque<Session> sessions = new ArrayDeque<>();
-    private final ArrayDeque<Session> forSuccessors = new ArrayDeque<>();
-    private final ArrayDeque<Session> readers = new ArrayDeque<>();
+    private final ArrayDeque<Hold> writers = new ArrayDeque<>();
+    private final ArrayDeque<Hold> forSuccessors = new ArrayDeque<>();
+    private final ArrayDeque<Hold> readers = new ArrayDeque<>();
     private volatile boolean any;
 
     /** When the first session was last seen waiting for this server's own disk. */
@@ -90,12 +91,12 @@ public final class HeldReplies {
         };
     }
 
-    /** Holds a session's replies until {@link Session#heldUntil} is safe. */
-    void add(Session session, Need need) {
-        (need == Need.GATE ? sessions : need == Need.COMMIT ? readers : forSuccessors).add(session);
+    /** Holds a session's replies until {@link Hold#position} is safe. */
+    void add(Hold hold, Need need) {
+        (need == Need.GATE ? writers : need == Need.COMMIT ? readers : forSuccessors).add(hold);
         any = true;
         // Whoever moves the position sets it, then looks whether any wait; here it is the other way round.
-        if (mayGo(session.heldUntil(), need)) {
+        if (mayGo(hold.position(), need)) {
             loop.execute(this::release);
         }
     }
@@ -113,22 +114,22 @@ public final class HeldReplies {
 
     /** Releases the sessions whose replies may go; on the loop. */
     void release() {
-        release(sessions, Need.GATE);
+        release(writers, Need.GATE);
         release(forSuccessors, Need.SUCCESSORS);
         release(readers, Need.COMMIT);
-        any = !sessions.isEmpty() || !forSuccessors.isEmpty() || !readers.isEmpty();
+        any = !writers.isEmpty() || !forSuccessors.isEmpty() || !readers.isEmpty();
     }
 
-    private void release(ArrayDeque<Session> queue, Need need) {
-        for (@Nullable Session first = queue.peek(); first != null; first = queue.peek()) {
-            if (mayGo(first.heldUntil(), need)) {
+    private void release(ArrayDeque<Hold> queue, Need need) {
+        for (@Nullable Hold first = queue.peek(); first != null; first = queue.peek()) {
+            if (mayGo(first.position(), need)) {
                 if (need == Need.SUCCESSORS) {
-                    successors().replied(first.heldUntil());
+                    successors().replied(first.position());
                 }
                 queue.remove().release();
             } else if (log.isGivenUp()) {
                 queue.remove().giveUp();
-            } else if (isUnconfirmed(first) && !mayGo(first.heldUntil(), need)) {
+            } else if (isUnconfirmed(first) && !mayGo(first.position(), need)) {
                 queue.remove().endUncertain();
             } else {
                 break;
@@ -140,16 +141,16 @@ public final class HeldReplies {
      * Returns whether replicas have not confirmed a session's writes in time. Their time begins when this server's disk
      * has the writes. A slow disk or a long script is no error: writers wait for it.
      */
-    private boolean isUnconfirmed(Session session) {
+    private boolean isUnconfirmed(Hold hold) {
         long nowNs = server.nanoTime();
-        if (!log.isSynced(session.heldUntil())) {
+        if (!log.isSynced(hold.position())) {
             diskLateNs = nowNs;
         }
         long timeoutNs = log.replyTimeoutNs();
+        long waitedNs = nowNs - hold.sinceNs();
         return nowNs - diskLateNs > timeoutNs
-                && session.hasWaitedFor(timeoutNs)
+                && waitedNs > timeoutNs
                 && (timeoutNs < 0
-                        || session.hasWaitedFor(
-                                timeoutNs + RunningScripts.of(server).stallNs()));
+                        || waitedNs > timeoutNs + RunningScripts.of(server).stallNs());
     }
 }

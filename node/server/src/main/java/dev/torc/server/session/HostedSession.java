@@ -192,15 +192,18 @@ final class HostedSession implements SessionHost, Connection {
             } else if (hosted.isStranded()) {
                 recall();
             }
+        } else {
+            long answers = session.sentAnswers();
+            if (answers > reportedAnswers) {
+                reportProgress(answers, reportedModes);
+            }
         }
     }
 
     private void report() {
         BlockedCommand blocked = BlockedCommand.of(client);
         long answers = client.commands() - (blocked != null || hosted.isStranded() ? 1 : 0);
-        int modes = Modes.of(client)
-                | (hosted.isStranded() ? Modes.BLOCKED : 0)
-                | (hosted.isRedirectTarget() ? Modes.OBSERVING : 0);
+        int modes = modes();
         if (!owesProgress && answers == reportedAnswers && modes == reportedModes) {
             return;
         }
@@ -208,6 +211,24 @@ final class HostedSession implements SessionHost, Connection {
             reportedOptions = SessionOptions.of(client);
             port.changed(reportedOptions);
         }
+        reportProgress(answers, modes);
+        if (blocked != null && Replay.ofBlocked(blocked) instanceof byte[] request) {
+            port.resolved(request);
+        }
+    }
+
+    private int modes() {
+        return Modes.of(client)
+                | (hosted.isStranded() ? Modes.BLOCKED : 0)
+                | (hosted.isRedirectTarget() ? Modes.OBSERVING : 0);
+    }
+
+    /** The session must not run ahead then, because reports between held turns carry only the number of answers. */
+    boolean hasUnreportedState() {
+        return modes() != reportedModes || !reportedOptions.describe(client);
+    }
+
+    private void reportProgress(long answers, int modes) {
         if (client.lastWrite() != notedWrite && !all.hasLostWrites(hosted)) {
             notedWrite = client.lastWrite();
             hosted.lastWrite(hosted.epoch(), notedWrite);
@@ -216,9 +237,6 @@ final class HostedSession implements SessionHost, Connection {
         reportedAnswers = answers;
         countModes(modes);
         port.progress(answers, modes, hosted.lastWriteEpoch(), hosted.lastWritePosition());
-        if (blocked != null && Replay.ofBlocked(blocked) instanceof byte[] request) {
-            port.resolved(request);
-        }
     }
 
     private void countModes(int modes) {

@@ -110,6 +110,7 @@ final class Input {
         understood = partial.position();
         if (left > 0 && !session.broken && !session.client.closeAfterReply()) {
             keep(context.readBuffer.address() + done, left);
+            widenIfHeld();
         }
     }
 
@@ -151,6 +152,21 @@ final class Input {
         } else if (done > 0) {
             releaseValue();
             Memory.copy(own + done, own, waiting);
+            widenIfHeld();
+        }
+    }
+
+    /** Each read of a pipeline then costs a wait for the disk or the replicas, so it should take many requests. */
+    private void widenIfHeld() {
+        if (session.holdsReplies()
+                && own != 0
+                && value == null
+                && ownCapacity < LoopContext.READ_BYTES
+                && !context.budget.isTight()) {
+            long wider = context.memory.acquire(LoopContext.READ_BYTES);
+            if (wider != 0) {
+                moveTo(wider);
+            }
         }
     }
 
@@ -209,6 +225,10 @@ final class Input {
             waiting = 0; // room for the transport, which will not read again
             return;
         }
+        moveTo(wider);
+    }
+
+    private void moveTo(long wider) {
         Memory.copy(own, wider, waiting);
         context.memory.release(own);
         own = wider;

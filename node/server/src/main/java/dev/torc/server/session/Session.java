@@ -71,15 +71,11 @@ class Session implements ConnectionHandler, ClientConnection {
     /** When the loop woke up for the last read. */
     long arrivedNs;
 
-    /**
-     * The journal's position that must be safe before replies go, see {@link HeldReplies}. Valid while {@link #held}.
-     */
-    private long heldUntil;
+    /** Where in the output this turn's replies begin. */
+    private long turnOffset;
 
-    private long heldSinceNs;
-
-    /** Where in the output the held replies begin. */
-    private long heldFrom;
+    /** Null until the first reply is held. */
+    private @Nullable ReplyHolds holds;
 
     private boolean held;
 
@@ -232,7 +228,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public boolean wantsTurn() {
         boolean stopped = client.isStopped() && !client.isUnblocked();
-        return moreToRun && !holdsReplies() && !stopped && !broken && !client.closeAfterReply() && !mustReadFirst();
+        return moreToRun && mayExecute() && !stopped && !broken && !client.closeAfterReply() && !mustReadFirst();
     }
 
     @Override
@@ -249,6 +245,7 @@ class Session implements ConnectionHandler, ClientConnection {
     /** Runs complete requests within the turn's budget. Returns the bytes that are done with. */
     private int run(long address, int length) {
         long before = context.log.replyPosition();
+        long answersBefore = client.commands();
         long elsewhere = goOn();
         int done = execute(address, length);
         long after = Math.max(context.log.replyPosition(), elsewhere);
@@ -260,11 +257,12 @@ class Session implements ConnectionHandler, ClientConnection {
         long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
         // Any command may evict. A replica that was held for that would wait for its own acknowledgement.
         if (until > Long.MIN_VALUE && !broken && !client.replica()) {
-            heldUntil = until;
-            heldSinceNs = context.server.nanoTime(); // the turn may have begun before a long script
+            holds = holds == null ? new ReplyHolds(this) : holds;
+            long nowNs = context.server.nanoTime(); // the turn may have begun before a long script
+            ReplyHolds.Hold hold = holds.add(turnOffset, answersBefore, until, nowNs);
             held = true;
             boolean onlyRead = !wroteUnsafe && context.log.hasReadLeases();
-            context.held.add(this, copied > Long.MIN_VALUE ? Need.SUCCESSORS : onlyRead ? Need.COMMIT : Need.GATE);
+            context.held.add(hold, copied > Long.MIN_VALUE ? Need.SUCCESSORS : onlyRead ? Need.COMMIT : Need.GATE);
         }
         if (context.misses.any()) {
             holdOutputUntil(context.misses.tellPrimary());
@@ -290,44 +288,40 @@ class Session implements ConnectionHandler, ClientConnection {
         return held || outputHolds > 0 || pushes.holdsReplies();
     }
 
-    long heldUntil() {
-        return heldUntil;
+    private boolean mayExecute() {
+        return outputHolds == 0 && !pushes.holdsReplies() && (!held || mayRunAhead());
     }
 
-    /**
-     * Closes the connection because the disk refuses writes. Whether the changes will be safe is open, so no reply may
-     * go.
-     */
-    void giveUp() {
-        held = false;
-        breakOff("the disk of the journal does not take its writes");
+    private boolean mayRunAhead() {
+        return context.log.hasReadLeases()
+                && Objects.requireNonNull(holds).hasRoom()
+                && !client.isStopped()
+                && !(connection instanceof HostedSession host && host.hasUnreportedState());
     }
 
-    boolean hasWaitedFor(long ns) {
-        return context.server.nanoTime() - heldSinceNs > ns;
+    /** See {@link ReplyHolds#sentAnswers}. */
+    long sentAnswers() {
+        return held ? Objects.requireNonNull(holds).sentAnswers() : -1;
     }
 
-    /**
-     * Replaces all held replies by one error and closes: the writes were made, but are not known to be as safe as the
-     * settings ask.
-     */
-    void endUncertain() {
-        held = false;
+    void holdsChanged(boolean areAny) {
+        held = areAny;
         if (!broken) {
-            output.truncate(heldFrom);
-            byte[] error = Errors.OUTCOME_UNKNOWN.encoded(client.protocol() == Reply.MEMCACHED);
-            output.write(error, 0, error.length);
-            pushes.replied();
-            client.closeAfterReply(true);
             connection.wake();
         }
     }
 
-    /** Sends the held replies, because what they tell of is safe. */
-    void release() {
-        held = false;
+    /**
+     * Replaces the output from an offset on by one error and closes: the writes were made, but are not known to be as
+     * safe as the settings ask.
+     */
+    void endUncertain(long offset) {
         if (!broken) {
-            connection.wake();
+            output.truncate(offset);
+            byte[] error = Errors.OUTCOME_UNKNOWN.encoded(client.protocol() == Reply.MEMCACHED);
+            output.write(error, 0, error.length);
+            pushes.replied();
+            client.closeAfterReply(true);
         }
     }
 
@@ -340,7 +334,7 @@ class Session implements ConnectionHandler, ClientConnection {
         output.attach(context.replyBuffer.address(), context.replyCapacity);
         output.limitPending(outputLimit.hardBytes());
         context.reply.begin(output, client.protocol());
-        heldFrom = output.mark();
+        turnOffset = output.mark();
         long seen = client.isUnblocked() ? context.dispatcher.goOn(client, context.nowMs()) : Long.MIN_VALUE;
         pushes.writeBehindReply();
         return seen;
@@ -409,7 +403,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public boolean wantsRead() {
         boolean isBusy = moreToRun && !(client.postponedBy() instanceof Wait<?> wait && wait.wantsInput());
-        return !broken && !holdsReplies() && !client.closeAfterReply() && !isBusy && !mustReadFirst() && !isSuperseded;
+        return !broken && mayExecute() && !client.closeAfterReply() && !isBusy && !mustReadFirst() && !isSuperseded;
     }
 
     /**
@@ -429,8 +423,12 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public int outputLength() {
-        if (broken || held || outputHolds > 0) {
+        if (broken || outputHolds > 0) {
             return 0;
+        }
+        if (held) {
+            int released = lent == null ? Objects.requireNonNull(holds).releasedLength() : 0;
+            return released == 0 ? 0 : Math.min(released, pushes.committedLength());
         }
         return lent != null ? lent.pieceLength() : pushes.committedLength();
     }
