@@ -243,7 +243,7 @@ public final class SsdTier extends SsdReader {
     }
 
     /** Returns whether a record's value was lost, so that its entry counts as missing. */
-    boolean isLost(long record) {
+    public boolean isLost(long record) {
         return Record.isOffloaded(record) && log().isOver(Record.ssdPosition(record));
     }
 

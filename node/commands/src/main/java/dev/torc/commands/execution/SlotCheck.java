@@ -268,12 +268,17 @@ final class SlotCheck implements AdmissionCheck {
         if (view.leads(slot)) {
             return Verdict.RUN;
         }
-        if (readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs())) {
+        if (readsAtReplica) {
             LeasedReads leased = LeasedReads.of(call);
-            if (leased.admits()) {
+            boolean isTooOld = call.server().replication().isTooOldForReads(slot, call.nowMs());
+            boolean mayAsk = call.spec().isReadonly() && call.client().transaction() == null;
+            if (mayAsk && leased.isOutOfService(isTooOld)) {
+                return refuse(leased.redirect(view, slot));
+            }
+            if (!isTooOld && leased.admits()) {
                 return Verdict.RUN;
             }
-            if (call.spec().isReadonly() && call.client().transaction() == null) {
+            if (!isTooOld && mayAsk) {
                 return refuse(leased.redirect(view, slot));
             }
         }

@@ -16,12 +16,16 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.server.session.HeldReplies;
 import dev.torc.store.FormatLevel;
+import dev.torc.tier.FileDrive;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -254,6 +258,80 @@ class LocalReadsTest {
         assertThat(say(replica, "FT.SEARCH index * NOCONTENT")).endsWith("doc:1");
         assertThat(say(primary, "INFO commandstats")).contains("cmdstat_torc|search");
         primary.expect("FT.DROPINDEX", "index");
+    }
+
+    /** As in Lettuce, requests keep coming while earlier ones await their commit. Each must run exactly once. */
+    @Test
+    void aSharedConnectionStaysInStepAcrossFailovers() throws Exception {
+        say(port, "DEL shared; SELECT 1; DEL shared");
+        FutureTask<Boolean> failovers = new FutureTask<>(() -> {
+            cluster.failOver();
+            cluster.failOver();
+            return true;
+        });
+        Thread.ofPlatform().start(failovers);
+        ArrayDeque<String> expected = new ArrayDeque<>();
+        int[] counts = new int[2];
+        for (int i = 0; i < 1_000 || !failovers.isDone(); i++) {
+            int db = i / 100 % 2;
+            post(port, "SELECT " + db + "; INCR shared");
+            expected.add("+OK :" + ++counts[db]);
+            if (expected.size() > 20) {
+                assertThat(read(port, 2)).isEqualTo(expected.remove());
+            }
+        }
+
+        failovers.get();
+        expected.forEach(replies -> assertThat(read(port, 2)).isEqualTo(replies));
+    }
+
+    @Test
+    void aValueThatAReplicasSsdHasLostIsReadAtThePrimary(@TempDir Path home) throws IOException {
+        String value = "x".repeat(20_000);
+        try (SessionCluster own = new SessionCluster(
+                home,
+                "local-reads yes",
+                "ssd-dir " + SessionCluster.NODE_DIRECTORY,
+                "ssd-size 64mb",
+                "maxmemory 8mb",
+                "maxmemory-policy allkeys-lru")) {
+            RespConnection client = connect(own.replica().port());
+            RespConnection node = connect(own.replica().node().port());
+            RespConnection owner = connect(own.primary().node().port());
+            client.callAll(IntStream.range(0, 1_500)
+                    .mapToObj(i -> List.of("SET", "k" + i, value))
+                    .toList());
+            node.expect("READONLY");
+            await().until(() -> info(node, "replication", "read_lease_held:") == 1);
+            Files.write(home.resolve("node-" + node.port()).resolve(FileDrive.NAME), new byte[0]);
+
+            for (int i = 0; i < 1_500; i += 7) {
+                String replies =
+                        say(node, (i % 2 == 0 ? "GET k" : "MGET k") + i) + say(client, "EXISTS k" + i + "; GET k" + i);
+                if (say(owner, "EXISTS k" + i).equals(":1")) { // a fast writer makes the primary evict some
+                    assertThat(replies).doesNotContain("$-1").endsWith(":1 $20000 " + value);
+                }
+            }
+            assertThat(info(node, "ssd", "ssd_errors:") + info(node, "ssd", "ssd_damaged_values:"))
+                    .isPositive();
+        }
+    }
+
+    @Test
+    void aReplicaWithoutALinkRedirectsInsteadOfFailing() throws IOException {
+        replica.expect("CONFIG", "SET", "replica-serve-stale-data", "no");
+        cluster.primary().network().pause();
+        try {
+            replica.expect("CLIENT", "KILL", "TYPE", "master");
+            await().until(() -> say(replica, "INFO replication").contains("master_link_status:down")
+                    && count("read_lease_held") == 0);
+
+            assertThat(say(replica, "GET k")).startsWith("-ASK ");
+        } finally {
+            cluster.primary().network().resume();
+            replica.expect("CONFIG", "SET", "replica-serve-stale-data", "yes");
+        }
+        cluster.failOver();
     }
 
     @Test

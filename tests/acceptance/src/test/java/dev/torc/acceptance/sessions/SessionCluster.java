@@ -47,6 +47,9 @@ public final class SessionCluster implements AutoCloseable {
 
     private static final String MANAGER_PASSWORD = "manager-password";
 
+    /** In a setting, stands for each node's own directory. */
+    static final String NODE_DIRECTORY = "$DIR";
+
     /** A busy machine must not cause a failover. */
     private static final int TIMEOUT_MS = 10_000;
 
@@ -95,8 +98,9 @@ public final class SessionCluster implements AutoCloseable {
     private void startNode() throws IOException {
         int port = FreePort.find();
         Forwarder network = new Forwarder(port);
+        Path directory = home.resolve("node-" + port);
         RunningServer node = new RunningServer(
-                home.resolve("node-" + port),
+                directory,
                 new ReplicatedServer(),
                 "port " + port,
                 "cluster-announce-port " + network.port(),
@@ -105,7 +109,7 @@ public final class SessionCluster implements AutoCloseable {
                 "requirepass " + ADMIN_PASSWORD,
                 "cluster-multi-slot-commands yes",
                 "cluster-databases 16",
-                settings);
+                settings.replace(NODE_DIRECTORY, directory.toString()));
         machines.add(new Machine(node, network, FreePort.find(), FreePort.find(), FreePort.find(), FreePort.find()));
     }
 

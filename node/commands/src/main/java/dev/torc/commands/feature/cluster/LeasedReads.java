@@ -9,12 +9,14 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.cluster.LocalReads.Outcome;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
+import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -81,6 +83,21 @@ public final class LeasedReads {
         return false;
     }
 
+    /**
+     * Whether to redirect a read that could otherwise get LOADING, MASTERDOWN or an endless MOVED, which client
+     * libraries throw. A proxy still gets those, and avoids the replica for a while.
+     */
+    public boolean isOutOfService(boolean isTooOld) {
+        Client client = call.client();
+        boolean isOut = reads.isOnFor(client)
+                && (isTooOld || reads.copy() == null || server.replication().isLoading())
+                && !ProxyConnections.includes(client);
+        if (isOut) {
+            reads.counter(Outcome.NO_LEASE).increment();
+        }
+        return isOut;
+    }
+
     private boolean needsLease(Client client) {
         return reads.isOnFor(client) || ProxyConnections.needsLease(client);
     }
@@ -119,8 +136,11 @@ public final class LeasedReads {
                 && (last == null || last.state() < WAITS_MAX && last.interruption() == null)) {
             return awaitCommit(Objects.requireNonNull(copy), last == null ? 1 : last.state() + 1) && mayRun();
         }
-        reads.counter(outcome == Outcome.SERVED && last != null ? Outcome.WAITED : outcome)
-                .increment();
+        boolean isCounted = outcome == Outcome.SERVED && client.hasAwaitedValues() && hasOneKey();
+        if (!isCounted) {
+            reads.counter(outcome == Outcome.SERVED && last != null ? Outcome.WAITED : outcome)
+                    .increment();
+        }
         if (outcome != Outcome.SERVED) {
             call.reply().error(redirect(view, homeOf(call.key(call.keys().position(0), key))));
         }
@@ -144,6 +164,9 @@ public final class LeasedReads {
             if (record != 0 && partition.hasExpiredPart(record, latestMs)) {
                 return Outcome.EXPIRING;
             }
+            if (record != 0 && Record.isOffloaded(record) && mayBeLost(record)) {
+                return Outcome.UNSUPPORTED;
+            }
             if (record == 0
                     && (server.settings().server.keyspaceEvents.value() & KeyspaceEventsSetting.KEY_MISS) != 0) {
                 return Outcome.UNSUPPORTED; // the subscribers are at the primary
@@ -154,6 +177,20 @@ public final class LeasedReads {
             neededPosition = Math.max(neededPosition, copy.lastChange(key.hash(), record != 0));
         }
         return copy.isCommitted(neededPosition) ? Outcome.SERVED : Outcome.UNCOMMITTED;
+    }
+
+    /**
+     * A handler would report a value that this node's SSD has lost as missing. So it may meet an offloaded value only
+     * if it needs no value, or will be postponed for the fetch and checked again.
+     */
+    private boolean mayBeLost(long record) {
+        return Objects.requireNonNull(server.keyspace().ssd()).isLost(record)
+                || !call.spec().has(Trait.NO_VALUES)
+                        && (!hasOneKey() || call.client().hasAwaitedValues());
+    }
+
+    private boolean hasOneKey() {
+        return server.commands().locking(call.spec()) == Locking.KEY;
     }
 
     private int homeOf(Key of) {
