@@ -90,6 +90,9 @@ final class SuggestCommand extends TerminalCommand {
             lines.add("Nothing to suggest after " + Plural.of(advice.loads(), "load") + " of keys without a rule.");
             lines.add("A rule would gain nothing: where one is safe, duplicate loads and races are rare.");
         }
+        if (advice.suggestions().isEmpty()) {
+            lines.add("This covers only clients that read at a primary, not at replicas or with local-reads.");
+        }
         if (!advice.leftOut().isEmpty()) {
             TextTable reasons = TextTable.ofWords();
             advice.leftOut().stream()

@@ -72,7 +72,7 @@ class SuggestCommandTest {
             run(server, "größe:*", "title:*");
             assertThat(run(server, "suggest"))
                     .startsWith("Nothing to suggest after 3 loads")
-                    .contains("Shielded already:", "\ntitle:* 2000 ms 0");
+                    .contains("local-reads", "Shielded already:", "\ntitle:* 2000 ms 0");
 
             ask(server, "CONFIG", "SET", "hit-curve", "no");
             assertThat(run(server, "suggest")).contains("hit-curve no (expected: yes)");
