@@ -162,9 +162,4 @@ public final class ActiveRule {
     public long figure(Counter figure) {
         return figures[figure.ordinal()].sum();
     }
-
-    /** Returns how many milliseconds a load usually takes, or 0 if none has ended. */
-    public long usualLoadMs() {
-        return history.usualMs();
-    }
 }

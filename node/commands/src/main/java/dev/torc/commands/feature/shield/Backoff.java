@@ -107,7 +107,7 @@ final class Backoff {
         return echoes >= PROBES_FROM && echoes % 2 == 0 ? PROBE_MS : 0;
     }
 
-    private boolean isTimed() {
+    boolean isTimed() {
         return verifiedMs != 0 && changedMs != 0;
     }
 

@@ -356,6 +356,11 @@ final class KeyState {
         return nowMs > busyUntilMs + (isLoading() ? LoadHistory.LOAD_MS_MAX : 0);
     }
 
+    /** Returns whether the next verification needs times of the {@link Backoff} that a {@link #summary} lacks. */
+    boolean mayBeInChain(long nowMs) {
+        return nowMs < owedUntilMs && backoff.isTimed();
+    }
+
     boolean isInWindow(long nowMs) {
         return nowMs <= windowEndMs;
     }

@@ -285,10 +285,9 @@ final class PartitionShield implements DeleteListener {
         }
         ShieldedDeletes.add();
         long nowMs = shield.nowMs();
-        int withinMs = rule.windowMs();
         long neededMs = Math.max(outdate(db, hash, rule, nowMs), inheritedUntilMs(db, hash, rule, nowMs));
         if (neededMs >= nowMs) {
-            shield.outdatedLoads().addKey(db, name, length, neededMs, withinMs);
+            shield.outdatedLoads().addKey(db, name, length, neededMs, rule.windowMs());
         }
     }
 

@@ -7,7 +7,6 @@ import dev.torc.commands.call.environment.ReplicaMiss;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -127,8 +126,7 @@ public final class ReplicaMisses {
         if (!call.keyspace().mayDelete()) {
             return false;
         }
-        Partition partition = call.partition(key);
-        partition.drop(call.db(), key);
+        call.partition(key).drop(call.db(), key);
         shield.lostTrack(call.db(), key, rule, missedMs + rule.windowMs(), nowMs);
         return true;
     }

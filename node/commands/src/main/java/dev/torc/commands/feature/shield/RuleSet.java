@@ -2,7 +2,6 @@ package dev.torc.commands.feature.shield;
 
 import dev.torc.memory.Memory;
 import dev.torc.settings.ShieldRule;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +29,9 @@ final class RuleSet {
                 .sorted(Comparator.comparing(ActiveRule::rule, SAFEST_FIRST))
                 .toList();
         for (int i = 0; i < byFirstByte.length; i++) {
-            List<ActiveRule> possible = new ArrayList<>();
-            for (ActiveRule rule : sorted) {
-                if (rule.mayBeginWith((byte) i)) {
-                    possible.add(rule);
-                }
-            }
-            byFirstByte[i] = possible.toArray(new ActiveRule[0]);
+            byte first = (byte) i;
+            byFirstByte[i] =
+                    sorted.stream().filter(rule -> rule.mayBeginWith(first)).toArray(ActiveRule[]::new);
         }
     }
 

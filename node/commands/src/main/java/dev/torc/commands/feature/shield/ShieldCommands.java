@@ -70,7 +70,7 @@ public final class ShieldCommands {
             for (Counter figure : Counter.values()) {
                 reply.field(figure.word(), active.figure(figure));
             }
-            reply.field("usual-load-ms", active.usualLoadMs());
+            reply.field("usual-load-ms", active.history.usualMs());
             reply.field("adaptive", rule.isAdaptive() ? 1 : 0);
             reply.field("window-ms", active.windowMs());
         }

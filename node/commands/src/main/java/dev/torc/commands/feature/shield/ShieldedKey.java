@@ -42,6 +42,9 @@ final class ShieldedKey {
     /** False if the round began after a drop, when a client may only have been reading its value back. */
     private boolean isTimed;
 
+    /** Whether readers gave up waiting, which restarts the round's clock although the first load may still end. */
+    private boolean isMistimed;
+
     /** The last miss before the last invalidation. */
     private long overtakenMs;
 
@@ -111,6 +114,7 @@ final class ShieldedKey {
             beganMs = nowMs;
             beganWithProbe = isProbe;
             isTimed = !state.isDropped();
+            isMistimed = readers.isFruitless() && state.isLoading();
             misses = 0;
             saved = isRefreshing ? CROWD : readers.hasBeenWoken() ? saved : 0;
         }
@@ -146,6 +150,9 @@ final class ShieldedKey {
         int open = loads.open(nowMs);
         if (state.isLoading() && (isKept || !isReloading(nowMs))) {
             learn(sender, shield, nowMs);
+        } else if (isMistimed && open == 1 && nowMs - missedMs > loadMs) {
+            loadMs = nowMs - missedMs; // the last SET's load has taken at least this long
+            rule.history.loaded(loadMs, nowMs);
         }
         lastSetMs = nowMs;
         dropsUntilMs = state.isDropping() ? dropsUntilMs : nowMs + spreadMs + 1;
@@ -254,6 +261,7 @@ final class ShieldedKey {
     boolean isIdle(long nowMs) {
         return nowMs - usedMs > rule.windowMs()
                 && state.isQuiet(nowMs)
+                && !state.mayBeInChain(nowMs)
                 && (overtakenMs == 0 || nowMs - overtakenMs > LoadHistory.LOAD_MS_MAX);
     }
 

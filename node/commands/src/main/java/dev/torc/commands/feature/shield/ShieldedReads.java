@@ -264,7 +264,6 @@ public final class ShieldedReads {
         Client client = call.client();
         Reader reader = Reader.find(client);
         long giveUpMs = reader == null ? 0 : reader.takeGiveUpMs(key.hash());
-        boolean isShared = reader != null && reader.isShared();
         if (mayWait && waits(call, shield, key, known, giveUpMs, nowMs)) {
             call.partition(key).stats().forgetMiss();
             return;
@@ -272,7 +271,7 @@ public final class ShieldedReads {
         if (giveUpMs != 0) {
             Reader.of(client).gaveUp(nowMs);
             rule.count(Counter.VAIN_WAITS);
-            if (!isShared && (nowMs >= giveUpMs || known.readers.isOverdue(nowMs))) {
+            if (!Reader.of(client).isShared() && (nowMs >= giveUpMs || known.readers.isOverdue(nowMs))) {
                 known.readers.timedOut(rule.history);
             }
         }

@@ -30,7 +30,7 @@ class FrameworkHabitsTest {
     }
 
     private long usualLoadMs() {
-        return Shield.of(server.commands.server()).rules().getFirst().usualLoadMs();
+        return Shield.of(server.commands.server()).rules().getFirst().history.usualMs();
     }
 
     /** Two threads have one connection. The first one loads, and the second one waits until it gives up. */

@@ -84,6 +84,22 @@ class InvariantsTest {
                 .isEqualTo(MISS);
     }
 
+    /** The same name in another database competes for the key's place in the shield's table. */
+    @ParameterizedTest
+    @ValueSource(ints = {500, 3_000})
+    void aChainDiesOutWhileOtherKeysComeAndGo(int pauseMs) {
+        server.run("N select 1");
+        int rounds = 0;
+        for (int read = 0; read < 150; read++) {
+            if (server.run("35000; N get p:1; N set p:1 v px 1; 5000; A get p:1")
+                    .equals(MISS)) {
+                server.run("A set p:1 draft; " + pauseMs + "; A del p:1; A get p:1; A set p:1 v");
+                rounds++;
+            }
+        }
+        assertThat(rounds).isBetween(1, 37);
+    }
+
     /** Each delete follows a verification as punctually as a loader's would. The value need not even change. */
     @ParameterizedTest
     @CsvSource({

@@ -58,6 +58,29 @@ class StampedeTest {
         assertThat(crowd).extracting(Connection::reply).containsOnlyOnce(MISS).containsOnly(MISS, "new");
     }
 
+    /** A new rule's readers give up after 220 ms. The first SET then comes soon after their misses. */
+    @ParameterizedTest
+    @ValueSource(ints = {221, 250, 300, 700})
+    void oneTimedOutWaitTeachesHowLongLoadsTake(int loadMs) {
+        List<Connection> crowd = crowd();
+        loader.send("get p:0");
+        crowd.forEach(each -> each.send("get p:0"));
+        server.advance(loadMs);
+        assertThat(crowd).extracting(Connection::reply).containsOnly(MISS);
+        loader.send("set p:0 v");
+        server.advance(220);
+        crowd.forEach(each -> each.send("set p:0 v"));
+
+        for (int i = 1; i <= 10; i++) {
+            String key = "p:" + i;
+            loader.send("get", key);
+            crowd.forEach(each -> each.send("get", key));
+            server.advance(loadMs);
+            loader.send("set", key, "v");
+            assertThat(crowd).as(key).extracting(Connection::reply).containsOnly("v");
+        }
+    }
+
     @Test
     void theFirstLoaderDoesNotWaitForItself() {
         loader.send("get p:1");
