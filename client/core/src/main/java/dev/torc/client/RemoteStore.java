@@ -96,14 +96,19 @@ final class RemoteStore<K, V> {
         if (watched != null) {
             return watched;
         }
-        if (options.readFromReplicas
-                && !(times.refreshes() && ThreadLocalRandom.current().nextInt(PRIMARY_READS) == 0)) {
+        if (triesReplica()) {
             Fetched<V> found = getAll(List.of(key)).get(0);
             if (found.isUsable()) {
                 return found;
             }
         }
         return fetchAll(List.of(key)).get(0).get();
+    }
+
+    /** Decides whether a read that may load asks a replica first. */
+    private boolean triesReplica() {
+        return options.readFromReplicas
+                && !(times.refreshes() && ThreadLocalRandom.current().nextInt(PRIMARY_READS) == 0);
     }
 
     /** Reads a value without loading it. If there is no server, the value counts as missing. */
@@ -198,7 +203,10 @@ final class RemoteStore<K, V> {
                 byte[] name = name(key);
                 lookups.add(new Lookup<>(key, name, near.read(key, name)));
             }
-            multiFetch.read(lookups, mode);
+            if (mode == Mode.FRESH && triesReplica()) {
+                takeReplicaHits(lookups);
+            }
+            multiFetch.read(Lookup.open(lookups), mode);
             List<Lookup<V>> open = Lookup.open(lookups);
             watchedAll(open, watching);
             Iterator<ReadOutcome<V>> rest = plain.apply(
@@ -207,6 +215,17 @@ final class RemoteStore<K, V> {
             lookups.forEach(lookup -> outcomes.add(lookup.outcome == null ? rest.next() : lookup.outcome));
         }
         return outcomes;
+    }
+
+    /** Leaves misses open, because only a primary grants load leases, and also the keys for the near cache. */
+    private void takeReplicaHits(List<Lookup<V>> lookups) {
+        multiFetch.read(lookups.stream().filter(lookup -> lookup.near == null).toList(), Mode.ANY);
+        for (Lookup<V> lookup : lookups) {
+            Fetched<V> found = lookup.outcome == null ? null : lookup.outcome.found();
+            if (found != null && !found.isUsable()) {
+                lookup.outcome = null;
+            }
+        }
     }
 
     private List<ReadOutcome<V>> fetchAll(List<String> keys) {

@@ -48,6 +48,26 @@ class TorcClientTest {
     }
 
     @Test
+    void aLoadingBulkReadTriesTheReplicasAndLoadsWhatTheyLack() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes();
+                Torc torc = Torc.builder("redis://127.0.0.1:" + nodes.port(0))
+                        .timeout(Duration.ofSeconds(60))
+                        .connect()) {
+            Cache<String, String> cache =
+                    torc.cache("c", String.class).readFromReplicas().build(key -> "value of " + key);
+            Map<String, String> values = new HashMap<>();
+            for (int i = 0; i < 20; i++) {
+                values.put("k" + i, "value of k" + i);
+            }
+
+            assertThat(cache.getAll(values.keySet())).isEqualTo(values);
+            await("the replica is read")
+                    .until(() -> cache.getAll(values.keySet()).equals(values) && nodes.hasRun(2, "mfetch"));
+            assertThat(cache.statistics().loads()).isEqualTo(20);
+        }
+    }
+
+    @Test
     void manyKeysTakeOneCommandAShardAndFollowTheirSlots() throws Exception {
         try (ThreeNodes nodes = new ThreeNodes();
                 Torc torc = Torc.builder("redis://127.0.0.1:" + nodes.port(0))
