@@ -3,9 +3,13 @@ package dev.torc.commands.feature.memcached;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
 import dev.torc.commands.call.TurnWrites;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.WriteKind;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.blocking.Leases;
+import dev.torc.commands.feature.cluster.LeasedReads;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
@@ -208,6 +212,23 @@ final class Exchange {
     }
 
     // ---- who loads the value anew
+
+    /**
+     * Replies with a redirect and returns true at a replica with {@link LocalReads}. Load leases are not replicated, so
+     * each node would choose its own winner.
+     */
+    boolean leavesLeaseToPrimary() {
+        if (!(call.server().cluster() instanceof Cluster cluster) || !LocalReads.of(call.server()).isOn()) {
+            return false;
+        }
+        ClusterView view = cluster.view();
+        if (view.isPrimary()) {
+            return false;
+        }
+        int slot = call.keyspace().whole().home(call.db(), key().slot());
+        call.reply().error(LeasedReads.of(call).redirect(view, slot));
+        return true;
+    }
 
     /** Gives the client the lease to load the value. Returns false if another client has it. */
     boolean lease() {

@@ -52,6 +52,10 @@ final class MetaRequests {
         if (!flags.has('N') && !x.shieldRead(isPlain)) {
             return;
         }
+        boolean isDue = x.record != 0 && needsLoad(x, flags);
+        if (isDue && x.leavesLeaseToPrimary()) {
+            return;
+        }
         x.count(x.record == 0 ? Counter.GET_MISSES : Counter.GET_HITS);
         boolean made = x.record == 0 && flags.has('N');
         if (made) {
@@ -68,7 +72,7 @@ final class MetaRequests {
             reply(x, flags.has('q') ? "" : "EN");
             return;
         }
-        String load = whoLoads(x, flags);
+        String load = whoLoads(x, made || isDue);
         long left = x.secondsLeft();
         if (flags.has('T') && !ends) {
             x.touch(flags.exptime());
@@ -107,15 +111,18 @@ final class MetaRequests {
      * Returns the flags about loading: W if the client is to load the value, Z if another one does, and X if the value
      * is old.
      */
-    private static String whoLoads(Exchange x, MetaFlags flags) {
+    private static String whoLoads(Exchange x, boolean wanted) {
         boolean stale = x.isStale();
-        long left = x.secondsLeft();
-        boolean wanted = stale || x.isVacant() || flags.has('R') && left >= 0 && left < flags.recache();
         if (wanted && x.lease()) {
             return stale ? " X W" : " W";
         }
         boolean taken = wanted || x.isLeased();
         return !taken ? "" : stale ? " Z X" : " Z";
+    }
+
+    private static boolean needsLoad(Exchange x, MetaFlags flags) {
+        long left = x.secondsLeft();
+        return x.isStale() || x.isVacant() || flags.has('R') && left >= 0 && left < flags.recache();
     }
 
     private static boolean isUsed(Exchange x, int state) {
