@@ -92,7 +92,6 @@ final class SourceServer {
         try {
             if (isReplica()) {
                 client.attempt("READONLY"); // outside a cluster this is an error, and reads work without it
-                client.attempt("CLIENT", "CAPA", "stale-reads"); // or else Torc's local-reads would redirect some
             }
             return client;
         } catch (IOException e) {
