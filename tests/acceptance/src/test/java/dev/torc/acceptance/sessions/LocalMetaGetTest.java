@@ -25,7 +25,8 @@ class LocalMetaGetTest {
             assertThat(read(primary, "mg stale")).isEqualTo("HD X W");
             primary.expect("SET", "expiring", "1", "EX", "1000");
             assertThat(read(primary, "mg expiring R2000")).isEqualTo("HD W");
-            assertThat(primary.call("MEMCACHED", "vacant", "mg vacant N1000").text()).startsWith("HD W");
+            assertThat(primary.call("MEMCACHED", "vacant", "mg vacant N1000").text())
+                    .startsWith("HD W");
             primary.expect("SET", "fresh", "1", "EX", "1000");
             replica.expect("READONLY");
             await().until(() -> read(replica, "mg fresh R10").equals("HD"));
@@ -38,7 +39,9 @@ class LocalMetaGetTest {
     }
 
     private static String read(RespConnection at, String request) {
-        return at.call("MEMCACHED_RO", request.split(" ", -1)[1], request).text().strip();
+        return at.call("MEMCACHED_RO", request.split(" ", -1)[1], request)
+                .text()
+                .strip();
     }
 
     private static RespConnection connect(int port) throws IOException {

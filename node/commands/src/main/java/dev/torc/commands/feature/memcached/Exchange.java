@@ -218,7 +218,8 @@ final class Exchange {
      * each node would choose its own winner.
      */
     boolean leavesLeaseToPrimary() {
-        if (!(call.server().cluster() instanceof Cluster cluster) || !LocalReads.of(call.server()).isOn()) {
+        if (!(call.server().cluster() instanceof Cluster cluster)
+                || !LocalReads.of(call.server()).isOn()) {
             return false;
         }
         ClusterView view = cluster.view();
