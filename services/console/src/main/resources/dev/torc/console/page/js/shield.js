@@ -50,7 +50,8 @@ export function shield(page) {
     const none = data.loads === 0
         ? 'No SET has followed a miss yet, apart from shielded keys. Run your application, and look again.'
         : `Nothing to suggest after ${plural(data.loads, 'load')} of keys without a rule. `
-          + 'A rule would gain nothing: where one is safe, duplicate loads and races are rare.';
+          + 'A rule would gain nothing: where one is safe, duplicate loads and races are rare. '
+          + 'This covers only clients that read at a primary, not at replicas or with local-reads.';
     return card('Where a rule would help', undefined, data.suggestions.length === 0 ? h('p', {class: 'muted'}, none) : [
       table(['Keys', LOADS, TWICE, LATE, 'Command', ''], data.suggestions.map(one => [
         ...figures(one), h('code', {class: 'command'}, one.command),
