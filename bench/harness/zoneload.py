@@ -28,7 +28,7 @@ class Applications:
     """Each value begins with the number of its write.
 
     A read is stale if its value was acknowledged before another write began, and that one before the read began.
-    A miss is never stale, because the cache evicts.
+    A miss is stale if the key later turns out to have a value that was acknowledged before the read began.
     """
 
     def __init__(self, keys: int) -> None:
@@ -36,6 +36,7 @@ class Applications:
         self.weights = list(itertools.accumulate((rank + 1) ** -ZIPF for rank in range(keys)))
         self.acknowledged_at = [0.0]
         self.overwritten_at: Counter[bytes] = Counter()
+        self.missed_at: dict[bytes, float] = {}
         self.count = self.stale = 0
 
     def keys(self, count: int) -> list[bytes]:
@@ -60,6 +61,15 @@ class Applications:
                 self.overwritten_at[request[1]] = max(began, self.overwritten_at[request[1]])
             elif reply != b"$-1\r\n":
                 self.stale += self.acknowledged_at[int(reply.split()[1])] < limit
+            elif limit:
+                self.missed_at[request[1]] = began
+
+    def check_misses(self, get: Callable[[bytes], str | None]) -> None:
+        """Rereads the keys that were missed after a write. Those that were evicted cannot have come back."""
+        while self.missed_at:
+            name, began = self.missed_at.popitem()
+            if value := get(name):
+                self.stale += self.acknowledged_at[int(value.split()[0])] < began
 
     def pipelines(self) -> Program:
         return self.production(DEPTH)
