@@ -71,7 +71,7 @@ class Deployment:
 
     def __init__(self, stack: ExitStack, kind: Kind, setup: Setup, core: str, certificate: Certificate) -> None:
         self.kind = kind
-        shared = FULL_CACHE | ({"appendonly": "yes"} if setup.replicated else {})
+        shared = FULL_CACHE | ({"appendonly": "yes", "auto-aof-rewrite-percentage": 0} if setup.replicated else {})
         if setup.clustered and kind.is_torc:
             shared["cluster-managers"] = _start_manager(stack, kind, core)
         self.settings = {}
@@ -82,6 +82,7 @@ class Deployment:
                 own |= {"cluster-enabled": "yes", "cluster-port": free_port()} if setup.clustered else {}
             self.settings[stack.enter_context(Server(kind, own, core, rehearses=True))] = own
         self.servers = list(self.settings)
+        self.rewrite_s_per_byte: dict[Server, float] = {}
         login = None
         if setup.replicated:
             self._replicate(setup.clustered)
@@ -115,6 +116,22 @@ class Deployment:
         _await(lambda: any(server.info().get("master_link_status") == "up" for server in self.servers))
         self.servers.sort(key=lambda server: server.info()["role"] != "master")
         _await(lambda: self.primary.call("SETEX", "key:ready", 1, ""))
+
+    def measure_rewrite(self) -> None:
+        for server in self.servers * 2:  # the first rewrite warms a JVM
+            self.settled_cpu_times_s()
+            before = cpu_time_s(server)
+            server.call("BGREWRITEAOF")
+            self.settled_cpu_times_s()
+            used_s = cpu_time_s(server) - before
+            self.rewrite_s_per_byte[server] = used_s / int(server.info("persistence")["aof_base_size"])
+
+    def owed_rewrite_times_s(self) -> list[float]:
+        """By default, a server rewrites one byte for each byte that it has appended."""
+        return [
+            self.rewrite_s_per_byte.get(server, 0) * int(server.info("persistence").get("aof_current_size", 0))
+            for server in self.servers
+        ]
 
     def settled_cpu_times_s(self) -> list[float]:
         """Includes the time to catch up and to finish AOF rewrites, but not that of the last INFO commands."""
