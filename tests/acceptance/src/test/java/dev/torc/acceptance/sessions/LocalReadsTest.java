@@ -407,6 +407,11 @@ class LocalReadsTest {
     }
 
     @Test
+    void redirectsForDifferentSlotsOfAShardAreIdentical() {
+        assertThat(say(replica, "HVALS a")).startsWith("-ASK ").isEqualTo(say(replica, "HVALS b"));
+    }
+
+    @Test
     void thePrimaryCountsReadsThatWaitForACommit() {
         long before = info(primary, "replication", "local_reads_waited:");
 

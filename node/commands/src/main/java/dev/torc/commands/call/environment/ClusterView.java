@@ -184,6 +184,11 @@ public final class ClusterView {
         return owners[slot] == NOBODY ? null : shards.get(owners[slot]);
     }
 
+    /** Returns the lowest slot of the shard that owns this one. The slot must have an owner. */
+    public int firstSlotOfOwner(int slot) {
+        return ranges.get(owners[slot]).getFirst().first();
+    }
+
     /** Whether two slots belong to the same shard, or both to none. */
     public boolean areTogether(int slot, int other) {
         return owners[slot] == owners[other];

@@ -212,7 +212,9 @@ public final class LeasedReads {
             return Errors.SLOT_NOT_SERVED.text();
         }
         ClusterEndpoints endpoints = new ClusterEndpoints(server.settings().cluster, call.client());
-        return "ASK " + slot + " " + endpoints.redirectTo(shard.primary());
+        // Clients follow only the address, and ioredis 5 retries a pipeline only if all its errors are identical.
+        int firstSlot = view.firstSlotOfOwner(slot);
+        return "ASK " + firstSlot + " " + endpoints.redirectTo(shard.primary());
     }
 
     /** Counts a read whose reply this primary holds until a commit. */
