@@ -91,7 +91,7 @@ public final class HeldReplies {
         };
     }
 
-    /** Holds a session's replies until {@link Hold#position} is safe. */
+    /** Holds a turn's replies until {@link Hold#position} is safe. */
     void add(Hold hold, Need need) {
         (need == Need.GATE ? writers : need == Need.COMMIT ? readers : forSuccessors).add(hold);
         any = true;

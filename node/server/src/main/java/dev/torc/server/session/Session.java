@@ -185,7 +185,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public void received(int bytes) {
-        if (broken) {
+        if (broken || client.closeAfterReply()) { // a held reply may have failed since the transport last asked
             return;
         }
         context.traffic.received(bytes);
