@@ -54,7 +54,7 @@ final class ConfigCommands extends CommandGroup {
         /** Sends TORC CONFIG to one node, which replies when all running nodes have the change. */
         int change(ClusterReport report, String action, String name, String... value) throws IOException {
             if (report.pulses().isEmpty()) {
-                throw new IOException("no node answered within a second. Try again, or see torc cluster status");
+                throw new IOException("no node answers. See torc cluster status");
             }
             Node node = report.nodes().stream()
                     .filter(each -> report.state(each) != NodeState.DOWN && report.state(each) != NodeState.ISOLATED)

@@ -13,11 +13,9 @@ import dev.torc.topology.Node;
 import dev.torc.topology.NodeFormats;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
-import dev.torc.topology.Peers;
 import dev.torc.topology.Place;
 import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
-import dev.torc.topology.Question;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.SharedSettings;
@@ -28,15 +26,12 @@ import dev.torc.topology.operator.Resizing;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -54,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterObserver implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETRY_MS = 50;
+    private static final long WARM_UP_MS = 3_000;
     private static final int ATTEMPTS = 20;
 
     /** Bounds the reads of one look while many nodes have findings. The managers' come first. */
@@ -68,6 +64,7 @@ public final class ClusterObserver implements AutoCloseable {
     private final ZooKeeperCoordination coordination;
     private final PatchingCoordination tree;
     private final NodeConnections nodes;
+    private final PulsePoll poll;
     private final ServerCensus census;
     private volatile boolean wasAnswered;
     private volatile long patienceNs = PATIENCE_NS;
@@ -91,6 +88,7 @@ public final class ClusterObserver implements AutoCloseable {
     public ClusterObserver(CoordinationSettings settings, @Nullable String nodePassword) throws IOException {
         this.settings = settings;
         nodes = new NodeConnections(NodeAccess.of(settings, nodePassword), answers);
+        poll = new PulsePoll(nodes, WARM_UP_MS);
         coordination = new ZooKeeperCoordination(settings, answers);
         census = new ServerCensus(settings);
         tree = new PatchingCoordination(coordination);
@@ -280,31 +278,9 @@ public final class ClusterObserver implements AutoCloseable {
         }
     }
 
-    /** Asks all nodes at the same time, and waits only as long as a healthy node needs. */
     private Map<String, Pulse> pulses(Topology topology) throws IOException {
-        Collection<Node> asked = topology.nodes();
-        Map<String, Pulse> pulses = new ConcurrentHashMap<>();
-        CountDownLatch missing = new CountDownLatch(asked.size());
-        for (Node node : asked) {
-            nodes.ask(node, new Question.Pulse(topology.epoch()), new Peers.Answer() {
-                @Override
-                public void answered(Pulse pulse) {
-                    // After a disk is lost, a new node answers at the old node's address.
-                    if (Node.idOf(pulse.process()).equals(node.id())) {
-                        pulses.put(node.id(), pulse);
-                    }
-                    missing.countDown();
-                }
-
-                @Override
-                public void gone() {
-                    missing.countDown();
-                }
-            });
-        }
         try {
-            boolean all = missing.await(NodeLink.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            return all ? pulses : Map.copyOf(pulses);
+            return poll.ask(topology.nodes(), topology.epoch());
         } catch (InterruptedException e) {
             throw interrupted();
         }

@@ -15,7 +15,10 @@ import dev.torc.topology.SlotTransfers.Progress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
@@ -53,6 +56,20 @@ class NodeConnectionsTest {
             fake.end();
             nodes.ask(node, QUESTION, answer);
             awaitHeard(PULSE.toString(), "gone");
+        }
+    }
+
+    @Test
+    void onlyTheFirstPollWaitsForASlowStart() throws Exception {
+        Executor slow = CompletableFuture.delayedExecutor(2 * NodeLink.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        String pulse = new String(PULSE.encode(), StandardCharsets.US_ASCII);
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, slow);
+                FakeNode fake = new FakeNode(_ -> "$" + pulse.length() + "\r\n" + pulse + "\r\n")) {
+            PulsePoll poll = new PulsePoll(nodes, Long.MAX_VALUE);
+
+            assertThat(poll.ask(List.of(), 3)).isEmpty();
+            assertThat(poll.ask(List.of(node(1, fake.port())), 3)).containsValue(PULSE);
+            assertThat(poll.ask(List.of(node(1, FreePort.find())), 3)).isEmpty();
         }
     }
 
