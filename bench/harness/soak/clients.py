@@ -139,9 +139,11 @@ class Sessions(Application):
         self.known[user] = key, version + 1
         with reader as cache:
             value = cache.hget(key, "data")
-        if value is None:
+            # A transaction runs at the primary, which tells a stale miss from an eviction.
+            is_gone = value is None and cache.pipeline().exists(key).execute() == [0]
+        if is_gone:
             self.ledger.count("sessions that were evicted or lost")
-        elif self.version_in(key, value) != version:
+        elif value is None or self.version_in(key, value) != version:
             self.ledger.missed_write(f"{key} lacks its update", sent, acknowledged)
 
 
