@@ -55,6 +55,10 @@ class Cluster:
         environment = ["env", "TORC_NO_BUILD=1", "TORC_CORES=1", f"TORC_CONFIG={self.home}/{host}.options"]
         return on(host, *environment, str(self.launchers[host]), *words)
 
+    def _tool(self, *words: str) -> list[str]:
+        """An operator's JVM must not take CPU time from the clients."""
+        return ["nice", *self._command(HOSTS[0], "cluster", *words)]
+
     def _start(self, host: str) -> None:
         with open(self.home / f"{host}.log", "a") as log:
             command = self._command(host, "up")
@@ -67,14 +71,14 @@ class Cluster:
             for host, process in self.processes.items():
                 if process.poll() is not None:
                     raise SystemExit(f"torc up has exited; see {self.home}/{host}.log")
-            status = subprocess.run(self._command(HOSTS[0], "cluster", "status"), capture_output=True, text=True)
+            status = subprocess.run(self._tool("status"), capture_output=True, text=True)
             (self.home / "status").write_text(status.stdout + status.stderr)
             return re.search(r"(?m)^\W*shard-1\W+ok\b.*?(10\.77\.0\.\d)", status.stdout)
 
         self.primary = until(f"an ok in {self.home}/status", primary, 5)[1]
 
     def operate(self, *words: str) -> None:
-        subprocess.run(self._command(HOSTS[0], "cluster", *words), check=True, stdout=subprocess.DEVNULL)
+        subprocess.run(self._tool(*words), check=True, stdout=subprocess.DEVNULL)
 
     def configure(self, setting: str) -> None:
         self.operate("config", "set", *setting.split(maxsplit=1))

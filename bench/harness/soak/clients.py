@@ -228,7 +228,8 @@ class Messages(Application):
 class Applications:
     def __init__(self, deployment: Deployment, ledger: Ledger, rate: int) -> None:
         self.client, self.ledger, self.rate = partial(Client, deployment), ledger, rate
-        self.pages = itertools.count()
+        # Prepared now, because the second fill shares the interpreter with the applications.
+        self.pages = enumerate(itertools.cycle([value_of(f"page:{number}", 0) for number in range(10_000)]))
 
     def fill(self, megabytes: int) -> None:
         """Writes pages until a tenth of the cache has been evicted."""
@@ -237,9 +238,10 @@ class Applications:
             stored = cache.dbsize()
             for _ in range(100 * megabytes):
                 batch = cache.pipeline(transaction=False)
-                for number in itertools.islice(self.pages, 100):
-                    batch.set(f"page:{number}", value_of(f"page:{number}", 0), ex=86_400)
+                for number, page in itertools.islice(self.pages, 100):
+                    batch.set(f"page:{number}", page, ex=86_400)
                 batch.execute()
+                time.sleep(0.02)  # writes that outrun the compressor would evict before the cache is full
                 stored += 100
                 if stored - cache.dbsize() > 100 * megabytes:
                     return

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 import os
 import random
 import signal
@@ -45,16 +46,20 @@ class Deployment(Cluster):
             self.await_ok()
 
     def faults(self, dice: random.Random) -> Iterator[Callable[[], None]]:
-        """Yields faults without end. Each group of four has every kind."""
-        kinds = [self._kill, self._restart, self._freeze, self._isolate]
+        """Yields faults without end. Each group of eight has every kind, on the primary's machine and on another."""
+        cases = list(itertools.product([self._kill, self._restart, self._freeze, self._isolate], [True, False]))
         while True:
-            for kind in dice.sample(kinds, len(kinds)):
-                hosts = [host for host in HOSTS if host != LONG_LIVED or kind in (self._freeze, self._isolate)]
-                host = self.primary if self.primary in hosts and dice.random() < 0.5 else dice.choice(hosts)
-                yield partial(self._inject, kind, host)
+            for kind, hits_primary in dice.sample(cases, len(cases)):
+                yield partial(self._inject, kind, hits_primary, dice)
 
-    def _inject(self, kind: Callable[[str], None], host: str) -> None:
-        kind(host)
+    def _inject(self, kind: Callable[[str], None], hits_primary: bool, dice: random.Random) -> None:
+        hosts = [host for host in HOSTS if host != LONG_LIVED or kind in (self._freeze, self._isolate)]
+        if hits_primary and self.primary not in hosts:
+            with self._fault("planned failover", self.primary, is_planned=True):
+                self.operate("failover", "shard-1")
+            self.rest_until(time.monotonic() + 2 * SAMPLE_S)
+            self.await_ok()
+        kind(dice.choice([host for host in hosts if (host == self.primary) == hits_primary]))
         self.await_ok()
 
     @contextmanager
