@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.environment.ReplyGate;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -223,9 +225,7 @@ class HeldRepliesTest {
             leader.grantReadLeases(true, false, Map.of("a replica that never answers", nowNs + HOUR.toNanos()));
             for (String message : List.of(first, second)) {
                 publisher.expect("PUBLISH", "large", message);
-                for (int task = 0; task < 4; task++) { // the loop delivers it, and starts its fence in three tasks
-                    torc.awaitLoops();
-                }
+                awaitFence(torc);
                 pass(step, torc);
             }
 
@@ -235,6 +235,57 @@ class HeldRepliesTest {
             leader.grantReadLeases(true, false, Map.of());
             assertThat(subscriber.read().items().getLast().text()).isEqualTo(second);
         }
+    }
+
+    /** The loop delivers a message, and starts its fence in three more tasks. */
+    private static void awaitFence(TorcServer at) {
+        for (int task = 0; task < 4; task++) {
+            at.awaitLoops();
+        }
+    }
+
+    @Test
+    void anAcknowledgementReleasesOnlyTheMessagesThatItCovers() throws Exception {
+        TorcServer torc = start(true, "appendonly yes", "event-loops 1", "min-replicas-to-ack 1");
+        ClusterRole leader = lead();
+        leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
+        try (Forwarder network = new Forwarder(port);
+                Node replica = new Node(directory, "replica", "replicaof 127.0.0.1 " + network.port());
+                RespConnection subscriber = new RespConnection("127.0.0.1", port, 60_000);
+                TestClient publisher = new TestClient(port);
+                TestClient writer = new TestClient(port)) {
+            FollowTest.awaitTrue(replica::isLinked);
+            pass(Duration.ofSeconds(3), torc);
+            leader.readUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE / 2);
+            FollowTest.awaitTrue(() -> writer.ask("set a 0").equals("+OK"));
+            subscriber.expect("SUBSCRIBE", "news");
+            leader.grantReadLeases(true, false, Map.of());
+            whileStalled(replica, writer, () -> {
+                List<Long> ends = new ArrayList<>();
+                for (String message : List.of("first", "second")) {
+                    long before = leader.journalEnd();
+                    writer.send("incr a\r\n");
+                    FollowTest.awaitTrue(() -> leader.journalEnd() > before);
+                    publisher.ask("publish news " + message);
+                    awaitFence(torc);
+                    ends.add(leader.journalEnd());
+                }
+                network.changeRequests(requests -> acknowledgingAtMost(ends.getFirst(), requests));
+            });
+
+            assertThat(subscriber.read().items().getLast().text()).isEqualTo("first");
+            assertThat(publisher.ask("client list type pubsub")).containsPattern(" (obl|omem)=[1-9]");
+            network.changeRequests(requests -> requests);
+            writer.send("incr a\r\n");
+            assertThat(subscriber.read().items().getLast().text()).isEqualTo("second");
+        }
+    }
+
+    private static String acknowledgingAtMost(long position, String requests) {
+        return Pattern.compile("\nACK\r\n.\\d+\r\n(\\d+)").matcher(requests).replaceAll(ack -> {
+            String capped = Long.toString(Math.min(position, Long.parseLong(ack.group(1))));
+            return "\nACK\r\n\\$" + capped.length() + "\r\n" + capped;
+        });
     }
 
     @Test
