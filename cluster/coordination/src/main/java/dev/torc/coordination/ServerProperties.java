@@ -60,6 +60,9 @@ final class ServerProperties {
         put(properties, "leaderConnectDelayDuringRetryMs", RETRY_MILLIS);
         put(properties, "fastleader.maxNotificationInterval", VOTE_MILLIS);
         put(properties, "cnxTimeout", CONNECT_MILLIS);
+        // Closing a TLS socket waits for a silent peer, which would double the time until an election.
+        put(properties, "learner.closeSocketAsync", true);
+        put(properties, "leader.closeSocketAsync", true);
         // Requests are few and small, so waking a worker thread would cost more than serving them.
         put(properties, "nio.numWorkerThreads", 0);
         put(properties, "commitProcessor.numWorkerThreads", 0);

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.zookeeper.server.quorum.Learner;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +81,15 @@ class EmbeddedZooKeeperTest {
 
             assertThatThrownBy(() -> new Ensemble(1, directory, null))
                     .hasMessageContainingAll(log + " is damaged", "away and start");
+        }
+    }
+
+    /** ZooKeeper reads these settings only when it loads the classes, and ignores unknown names. */
+    @Test
+    void serversCloseTheirLinksInTheBackground() {
+        try (Ensemble _ = new Ensemble(1, directory, null)) {
+            assertThat(Learner.closeSocketAsync).isTrue();
+            assertThat(LearnerHandler.closeSocketAsync).isTrue();
         }
     }
 

@@ -22,6 +22,22 @@ public final class ClientSockets {
         LINK_WITH_CHANNEL
     }
 
+    /**
+     * Carries TLS. To close a TLS 1.3 connection, the JDK shuts the output down and then reads once more, so that late
+     * bytes cause no reset. With a silent peer, that would block the caller for a second read timeout.
+     */
+    private static final class TlsCarrier extends Socket {
+        private static final int LAST_READ_MILLIS = 50;
+
+        @Override
+        public void shutdownOutput() throws IOException {
+            if (getSoTimeout() > LAST_READ_MILLIS) {
+                setSoTimeout(LAST_READ_MILLIS);
+            }
+            super.shutdownOutput();
+        }
+    }
+
     private ClientSockets() {}
 
     /**
@@ -60,7 +76,7 @@ public final class ClientSockets {
     private static Socket open(
             String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis, Use use)
             throws IOException {
-        Socket plain = dial(new InetSocketAddress(host, port), connectMillis, use);
+        Socket plain = dial(new InetSocketAddress(host, port), connectMillis, use, tls != null);
         try {
             if (use != Use.PLAIN) {
                 SilenceLimit.set(plain);
@@ -80,9 +96,9 @@ public final class ClientSockets {
     }
 
     /** Makes short attempts until the time is over. */
-    private static Socket dial(InetSocketAddress address, int millis, Use use) throws IOException {
+    private static Socket dial(InetSocketAddress address, int millis, Use use, boolean hasTls) throws IOException {
         for (int left = millis; ; left -= ATTEMPT_MILLIS) {
-            Socket socket = use == Use.LINK_WITH_CHANNEL ? SocketChannel.open().socket() : new Socket();
+            Socket socket = newSocket(use, hasTls);
             try {
                 socket.connect(address, Math.min(left, ATTEMPT_MILLIS));
                 return socket;
@@ -93,6 +109,13 @@ public final class ClientSockets {
                 }
             }
         }
+    }
+
+    private static Socket newSocket(Use use, boolean hasTls) throws IOException {
+        if (use == Use.LINK_WITH_CHANNEL) {
+            return SocketChannel.open().socket();
+        }
+        return hasTls ? new TlsCarrier() : new Socket();
     }
 
     /** Returns whether the other side closed the connection, and not this machine after a time-out. */
