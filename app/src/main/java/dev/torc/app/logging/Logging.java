@@ -10,6 +10,7 @@ import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -105,7 +106,7 @@ public final class Logging {
         appender.addFilter(new Filter<>() {
             @Override
             public FilterReply decide(ILoggingEvent event) {
-                return isZooKeeperNoise(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
+                return isFailedHandshake(event) || isLostLeader(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
             }
         });
         appender.start();
@@ -118,10 +119,17 @@ public final class Logging {
     }
 
     /** Without a quorum, ZooKeeper throws while it counts a failed TLS handshake, such as a port probe. */
-    private static boolean isZooKeeperNoise(ILoggingEvent event) {
+    private static boolean isFailedHandshake(ILoggingEvent event) {
         return event.getThrowableProxy() != null
                 && event.getLoggerName().startsWith("io.netty")
                 && event.getFormattedMessage().contains("NettyServerCnxnFactory$CertificateVerifier");
+    }
+
+    /** ZooKeeper calls a failed write to its leader an "unrecoverable error", and then just elects another. */
+    private static boolean isLostLeader(ILoggingEvent event) {
+        return event.getThrowableProxy() != null
+                && event.getThrowableProxy().getClassName().equals(SocketException.class.getName())
+                && event.getFormattedMessage().contains("from thread : FollowerRequestProcessor");
     }
 
     private static LoggerContext context() {

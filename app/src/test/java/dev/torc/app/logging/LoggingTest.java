@@ -7,6 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import ch.qos.logback.classic.LoggerContext;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -104,5 +105,18 @@ class LoggingTest {
         netty.warn("thrown by another listener", new NullPointerException());
 
         assertThat(file).content().contains("another listener").doesNotContain("CertificateVerifier");
+    }
+
+    @Test
+    void aLostZooKeeperLeaderIsNoSevereError() throws IOException {
+        Path file = folder.resolve("torc.log");
+        Logging.toFile(file);
+
+        Logger zooKeeper = LoggerFactory.getLogger("org.apache.zookeeper.server.ZooKeeperCriticalThread");
+        String message = "Severe unrecoverable error, from thread : {}";
+        zooKeeper.error(message, "FollowerRequestProcessor:1", new SocketException("Broken pipe"));
+        zooKeeper.error(message, "FollowerRequestProcessor:1", new IllegalStateException("a bug"));
+
+        assertThat(file).content().contains("a bug").doesNotContain("Broken pipe");
     }
 }
