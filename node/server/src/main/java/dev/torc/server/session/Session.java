@@ -255,8 +255,9 @@ class Session implements ConnectionHandler, ClientConnection {
         boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE) && !context.log.mayTellOf(after);
         long copied = context.writes.end(client) ? context.held.askSuccessors() : Long.MIN_VALUE;
         long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
-        // Any command may evict. A replica that was held for that would wait for its own acknowledgement.
-        if (until > Long.MIN_VALUE && !broken && !client.replica()) {
+        // Any command may evict. A replica that was held for that would wait for its own acknowledgement, and a
+        // session link must have its reply when this turn ends.
+        if (until > Long.MIN_VALUE && !broken && !client.replica() && !isSuperseded) {
             holds = holds == null ? new ReplyHolds(this) : holds;
             long nowNs = context.server.nanoTime(); // the turn may have begun before a long script
             ReplyHolds.Hold hold = holds.add(turnOffset, answersBefore, until, nowNs);

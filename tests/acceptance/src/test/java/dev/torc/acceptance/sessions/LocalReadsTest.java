@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.coordination.ClusterSecret;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
@@ -248,6 +249,26 @@ class LocalReadsTest {
         } finally {
             repaired.complete(true);
         }
+        cluster.failOver();
+    }
+
+    /** In a full cache, any command may evict. The replica is cut off, so these evictions cannot commit yet. */
+    @Test
+    void aSessionLinkOpensAlthoughItsGreetingEvicts() throws IOException {
+        RespConnection link = connect(cluster.primary().node().port());
+        String limit =
+                primary.call("CONFIG", "GET", "maxmemory").items().getLast().text();
+        say(primary, "SETEX evicted 600 1; CONFIG SET maxmemory-policy volatile-random");
+        cluster.primary().network().pause();
+        try {
+            String login = "AUTH " + ClusterSecret.USER + " " + SessionCluster.SECRET;
+            assertThat(say(link, "CONFIG SET maxmemory 1; " + login + "; TORC HOST 1"))
+                    .isEqualTo("+OK +OK +OK");
+        } finally {
+            cluster.primary().network().resume();
+            primary.expect("CONFIG", "SET", "maxmemory", limit, "maxmemory-policy", "noeviction");
+        }
+        assertThat(say(primary, "EXISTS evicted")).isEqualTo(":0");
         cluster.failOver();
     }
 

@@ -46,6 +46,7 @@ public final class SessionCluster implements AutoCloseable {
     static final String APPLICATION_PASSWORD = "application-password";
 
     private static final String MANAGER_PASSWORD = "manager-password";
+    static final String SECRET = Objects.requireNonNull(ClusterSecret.of(MANAGER_PASSWORD, "torc"));
 
     /** In a setting, stands for each node's own directory. */
     static final String NODE_DIRECTORY = "$DIR";
@@ -114,8 +115,7 @@ public final class SessionCluster implements AutoCloseable {
     }
 
     private void startProxy(Machine machine) throws IOException {
-        LinkSettings links = new LinkSettings(
-                null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, ClusterSecret.of(MANAGER_PASSWORD, "torc"), false);
+        LinkSettings links = new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, SECRET, false);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
         ClientSettings clients =
                 new ClientSettings(tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true);
