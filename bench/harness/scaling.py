@@ -91,7 +91,8 @@ def hot(torc, cores, chosen):
                 f"{handover:.0f} ns.\nSo the computed ceiling of one key is {1e3 / (held + handover):.1f} million GETs per second.\n"
             )
     print(f"Million GETs per second, with one connection for each loop and long pipelines; {medians(chosen.rounds)}.\n")
-    print(table(["", "CPUs", "a key for each", "% that wait", "one key for all", "% that wait"], rows))
+    heads = ["", "CPUs", "separate keys", "their lock waits, %", "one shared key", "its lock waits, %"]
+    print(table(heads, rows))
     print(f"\n{CPUS_LEGEND}\nThese generators need little time, so sharing costs little.\n\n{ceiling}")
 
 
