@@ -114,6 +114,11 @@ public final class NetworkMemory implements BufferPool {
         }
     }
 
+    /** Returns the unused bytes of the budget. Reads no other loop's state, so it ignores their untold bytes. */
+    public long free() {
+        return Math.max(0, budget.limit - budget.used.get() - untold);
+    }
+
     /** Counts bytes before it looks for room, so that two loops cannot both take the last large piece. */
     private boolean take(long bytes) {
         count(bytes);

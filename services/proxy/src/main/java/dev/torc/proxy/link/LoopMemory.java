@@ -13,11 +13,9 @@ public final class LoopMemory {
 
     private final NativeBuffer read = NativeBuffer.permanent(READ_BYTES);
     private final NetworkMemory pool;
-    private final NetworkMemory.Budget budget;
 
     public LoopMemory(PageHeap pages, NetworkMemory.Budget budget) {
         this.pool = new NetworkMemory(pages, budget);
-        this.budget = budget;
     }
 
     /** Returns the read buffer. Its content is valid until the next connection of the loop has its turn. */
@@ -31,6 +29,6 @@ public final class LoopMemory {
 
     /** Returns how many bytes of the budget no loop uses. */
     public long free() {
-        return Math.max(0, budget.limit() - budget.used());
+        return pool.free();
     }
 }
