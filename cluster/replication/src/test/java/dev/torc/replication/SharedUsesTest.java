@@ -35,6 +35,17 @@ class SharedUsesTest {
                         && !two.ask("object freq key:2").equals(unread);
             });
 
+            // A batch of more keys than are prefetched together.
+            FollowTest.awaitTrue(() -> {
+                primary.ask("incr writes");
+                int counted = 0;
+                for (int i = 100; i < 200; i++) {
+                    one.ask("get key:" + i);
+                    counted += two.ask("object freq key:" + i).equals(unread) ? 0 : 1;
+                }
+                return counted == 100;
+            });
+
             assertThat(two.ask("object freq key:0")).isEqualTo(unread);
         }
     }

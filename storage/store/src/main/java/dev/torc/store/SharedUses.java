@@ -110,7 +110,15 @@ public final class SharedUses {
     public final class Peer implements AutoCloseable {
         private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
 
-        private Peer() {}
+        /** These three belong to the thread that calls {@link #receive}. */
+        private final ReadAhead ahead = new ReadAhead(keyspace);
+
+        private final Key[] keys = new Key[ReadAhead.KEYS_MAX];
+        private final int[] dbs = new int[ReadAhead.KEYS_MAX];
+
+        private Peer() {
+            Arrays.setAll(keys, _ -> new Key());
+        }
 
         /** Returns the reports since the last call, and collects the next batch. */
         public byte[] take() {
@@ -120,20 +128,40 @@ public final class SharedUses {
         /** Applies this node's reports up to the first malformed one. Passes them on if there is none. */
         public void receive(long address, long length, long nowMs) {
             ByteBuffer reports = ByteBuffer.wrap(Memory.toArray(address, (int) Math.min(length, BATCH_BYTES)));
-            Key key = new Key();
             while (reports.remaining() >= HEADER_BYTES) {
-                int db = reports.getChar();
-                int keyBytes = reports.getChar();
-                if (keyBytes > reports.remaining()) {
+                if (!applySome(reports, address, nowMs)) {
                     return;
-                }
-                key.set(address + reports.position(), keyBytes, keyspace.hasher());
-                reports.position(reports.position() + keyBytes);
-                if (db < keyspace.databases()) {
-                    touch(db, key, nowMs);
                 }
             }
             share(reports, this);
+        }
+
+        /**
+         * Applies the next few reports, and returns false at a malformed one. This node has not read these keys, so it
+         * prefetches them together.
+         */
+        private boolean applySome(ByteBuffer reports, long address, long nowMs) {
+            int count = 0;
+            boolean isWellFormed = true;
+            while (isWellFormed && count < keys.length && reports.remaining() >= HEADER_BYTES) {
+                int db = reports.getChar();
+                int keyBytes = reports.getChar();
+                isWellFormed = keyBytes <= reports.remaining();
+                if (isWellFormed) {
+                    Key key = keys[count].set(address + reports.position(), keyBytes, keyspace.hasher());
+                    reports.position(reports.position() + keyBytes);
+                    if (db < keyspace.databases()) {
+                        dbs[count++] = db;
+                        ahead.add(db, key.hash());
+                    }
+                }
+            }
+            ahead.run();
+            for (int i = 0; i < count; i++) {
+                ahead.hint(i, keys[i]);
+                touch(dbs[i], keys[i], nowMs);
+            }
+            return isWellFormed;
         }
 
         private void touch(int db, Key key, long nowMs) {

@@ -47,8 +47,8 @@
  *   uses    records index keyspace expiry maxmemory ssd compression tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching
- *   shared  KeyspaceWalks
- *   own     RangeWalk SlotCounts ReadAhead
+ *   shared  KeyspaceWalks ReadAhead
+ *   own     RangeWalk SlotCounts
  *   uses    records index keyspace editors expiry maxmemory tags cuts
  *
  * expiry: frees keys and fields whose time has passed
