@@ -88,7 +88,7 @@ public final class ClusterObserver implements AutoCloseable {
     public ClusterObserver(CoordinationSettings settings, @Nullable String nodePassword) throws IOException {
         this.settings = settings;
         nodes = new NodeConnections(NodeAccess.of(settings, nodePassword), answers);
-        poll = new PulsePoll(nodes, WARM_UP_MS);
+        poll = new PulsePoll(nodes, settings.tls() == null ? 0 : WARM_UP_MS);
         coordination = new ZooKeeperCoordination(settings, answers);
         census = new ServerCensus(settings);
         tree = new PatchingCoordination(coordination);

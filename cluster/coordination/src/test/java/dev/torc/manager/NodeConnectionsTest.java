@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Large
 class NodeConnectionsTest {
@@ -60,6 +61,7 @@ class NodeConnectionsTest {
     }
 
     @Test
+    @Timeout(60)
     void onlyTheFirstPollWaitsForASlowStart() throws Exception {
         Executor slow = CompletableFuture.delayedExecutor(2 * NodeLink.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         String pulse = new String(PULSE.encode(), StandardCharsets.US_ASCII);
