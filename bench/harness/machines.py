@@ -11,6 +11,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
+from itertools import product
 from pathlib import Path
 
 from .resp import Connection, ServerError
@@ -18,6 +19,7 @@ from .server import ROOT, Kind, die_with_parent, free_port
 from .tls import Certificate
 
 PORTS_EACH = 6
+PORT_DISTANCES = (0, 10_000, 20_000)
 PATIENCE_S = 300
 TIMEOUT_MS = 3000
 
@@ -48,11 +50,12 @@ def await_reply(port: int, password: Path, words: list[str], expected: str, tls=
 
 
 def free_ports(count: int) -> int:
+    """Also checks the health and Sentinel ports, which stay below the range of outgoing connections."""
     while True:
-        first = random.randrange(10_000, 20_000)
+        first = random.randrange(7_000, 12_000)
         with suppress(OSError), ExitStack() as probes:
-            for port in range(first, first + count):
-                probes.enter_context(socket.socket()).bind(("127.0.0.1", port))
+            for port, distance in product(range(first, first + count), PORT_DISTANCES):
+                probes.enter_context(socket.socket()).bind(("127.0.0.1", port + distance))
             return first
 
 

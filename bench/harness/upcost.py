@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import tempfile
 import time
+from collections.abc import Iterable
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from functools import partial
@@ -35,6 +36,9 @@ class Size:
     warm_up_s: float
     idle_s: float
     is_full: bool = False  # with journal rewrites and Torc's own JIT warm-up
+
+    def round_requests(self, depth: int) -> int:
+        return self.requests * (1 if depth == 1 else 8)
 
 
 SIZES = {
@@ -131,6 +135,7 @@ class Loads:
         self.target, self.size, self.rate = target, size, rate
         self.workload = Workload()
         self.rejected_writes = 0
+        self.rewrites_before: list[int] = []
         self.clients = {
             port: stack.enter_context(Client(port, CONNECTIONS, target.tls, [target.password], self._on_error))
             for port in target.routes
@@ -154,11 +159,8 @@ class Loads:
             self.blocking_us(port)
             self.connecting_us(port)
 
-    def _round_requests(self, depth: int) -> int:
-        return self.size.requests * (1 if depth == 1 else 8)
-
     def round_cpu_us(self, port: int, depth: int) -> float:
-        requests = self.workload.requests(self._round_requests(depth))
+        requests = self.workload.requests(self.size.round_requests(depth))
         batches = pipelines(requests)
         before = self.target.cpu_s()
         if depth == 1:
@@ -167,23 +169,16 @@ class Loads:
             self.clients[port].saturate(batches, depth)
         return (self.target.settle() - before) * 1e6 / len(requests)
 
-    def cycle_cpu_us(self, port: int, depth: int) -> float:
-        """Measures from the end of a journal rewrite until every node has finished the next one."""
+    def begin_cycle(self) -> None:
+        """Rewrites the journals. The cycle is over when every node has finished its next rewrite."""
         self.fill()  # the previous cycle may have outlasted the TTL
         for admin in self.target.admins:
             until("a rewrite", partial(admin.call, "BGREWRITEAOF"))
         self.target.settle()
-        before, rounds = self.target.rewrites(), []
-        for _ in range(CYCLE_REQUESTS_MAX // self._round_requests(depth)):
-            rounds.append(self.round_cpu_us(port, depth))
-            if all(now > then for now, then in zip(self.target.rewrites(), before)):
-                return mean(rounds)
-        raise SystemExit(f"a node has not rewritten its journal within {CYCLE_REQUESTS_MAX:,} requests")
+        self.rewrites_before = self.target.rewrites()
 
-    def cpu_us(self, port: int, depth: int) -> float:
-        if self.size.is_full:
-            return self.cycle_cpu_us(port, depth)
-        return median(self.round_cpu_us(port, depth) for _ in range(SHORT_ROUNDS))
+    def is_cycle_over(self) -> bool:
+        return all(now > then for now, then in zip(self.target.rewrites(), self.rewrites_before))
 
     def blocking_us(self, port: int) -> float:
         with self.target.connect(port) as connection:
@@ -221,43 +216,73 @@ def _median_us(send, requests: list[bytes]) -> float:
     return median(times) * 1e6
 
 
-def _measure(stack: ExitStack, target: ThreeMachines, size: Size, chosen) -> dict[str, str]:
-    column = {}
+def _cpu_us(deployments: list[Loads], size: Size, route: int, depth: int) -> list[float]:
+    """The deployments take turns at the rounds, so that a change in the machine's speed affects all alike."""
+    rounds: dict[Loads, list[float]] = {loads: [] for loads in deployments}
 
-    def record(row: str, value: float) -> None:
-        column[row] = f"{value:.1f}"
-        say(f"  {row}: {column[row]}")
+    def play(players: list[Loads]) -> None:
+        for loads in players:
+            rounds[loads].append(loads.round_cpu_us(loads.target.routes[route], depth))
+
+    if not size.is_full:
+        for _ in range(SHORT_ROUNDS):
+            play(deployments)
+        return [median(each) for each in rounds.values()]
+    for loads in deployments:
+        loads.begin_cycle()
+    unfinished = deployments
+    for _ in range(CYCLE_REQUESTS_MAX // size.round_requests(depth)):
+        play(unfinished)
+        if not (unfinished := [loads for loads in unfinished if not loads.is_cycle_over()]):
+            return [mean(each) for each in rounds.values()]
+    raise SystemExit(f"a node has not rewritten its journal within {CYCLE_REQUESTS_MAX:,} requests")
+
+
+def _idle_percent(targets: list[ThreeMachines], seconds: float) -> list[float]:
+    def machine_cpu_s(target: ThreeMachines) -> float:
+        return mean(sum(map(process_time_s, pids)) for pids in target.machines)
+
+    for target in targets:
+        await_compilers(target)
+    before = [machine_cpu_s(target) for target in targets]
+    time.sleep(seconds)
+    return [100 * (machine_cpu_s(target) - start) / seconds for target, start in zip(targets, before)]
+
+
+def _measure(stack: ExitStack, targets: list[ThreeMachines], size: Size, chosen) -> list[list[str]]:
+    rows = []
+
+    def record(title: str, values: Iterable[float]) -> None:
+        rows.append([title, *(f"{value:.1f}" for value in values)])
+        say(f"  {title}: {', '.join(rows[-1][1:])}")
 
     time.sleep(size.idle_s)  # the JVM returns its compilers' memory every five seconds
-    empty_mb = mean(memory_mb(pids)[0] for pids in target.machines)
-    loads = Loads(stack, target, size, chosen.rate)
-    loads.fill()
-    say("  warming up")
-    warm_up(target, loads.warm_up_round, size.warm_up_s)
-    target.pin(int(chosen.server_core))  # only now, so that the compilers could use every core
-    stack.callback(os.sched_setaffinity, 0, os.sched_getaffinity(0))
+    empty_mb = [mean(memory_mb(pids)[0] for pids in target.machines) for target in targets]
+    deployments = [Loads(stack, target, size, chosen.rate) for target in targets]
+    for loads in deployments:
+        say(f"warming up {TITLES[loads.target.name]}")
+        loads.fill()
+        warm_up(loads.target, loads.warm_up_round, size.warm_up_s)
+        loads.target.pin(int(chosen.server_core))  # only now, so that the compilers could use every core
     os.sched_setaffinity(0, {int(chosen.client_core)})
-    routes = dict(zip(ROUTES, target.routes))
-    watch = Stopwatch(target)
+    watches = [Stopwatch(target) for target in targets]
     for depth, mode in MODES.items():
-        for route, port in routes.items():
-            record(f"CPU µs, {mode}, {route}", loads.cpu_us(port, depth))
-    record("JIT compilers' share of that CPU time, %", 100 * watch.read()[1])
-    for route, port in routes.items():
-        record(f"latency µs, blocking client, {route}", loads.blocking_us(port))
-    for route, port in routes.items():
-        latency, cpu = loads.connecting_us(port)
-        record(f"latency µs, connection per request, {route}", latency)
-        record(f"CPU µs, connection per request, {route}", cpu)
-    await_compilers(target)
-    before = {pid: process_time_s(pid) for pids in target.machines for pid in pids}
-    time.sleep(size.idle_s)
-    used_s = sum(process_time_s(pid) - start for pid, start in before.items())
-    record("idle CPU per machine, % of a core", 100 * used_s / size.idle_s / len(target.machines))
+        for route, name in enumerate(ROUTES):
+            record(f"CPU µs, {mode}, {name}", _cpu_us(deployments, size, route, depth))
+    record("JIT compilers' share of that CPU time, %", (100 * watch.read()[1] for watch in watches))
+    for route, name in enumerate(ROUTES):
+        latencies = (loads.blocking_us(loads.target.routes[route]) for loads in deployments)
+        record(f"latency µs, blocking client, {name}", latencies)
+    for route, name in enumerate(ROUTES):
+        latencies, cpu_times = zip(*(loads.connecting_us(loads.target.routes[route]) for loads in deployments))
+        record(f"latency µs, connection per request, {name}", latencies)
+        record(f"CPU µs, connection per request, {name}", cpu_times)
+    record("idle CPU per machine, % of a core", _idle_percent(targets, size.idle_s))
     record("idle memory per empty machine, MB", empty_mb)
-    if loads.rejected_writes:
-        print(f"{TITLES[target.name]} rejected {loads.rejected_writes:,} writes with OOM.\n")
-    return column
+    for loads in deployments:
+        if loads.rejected_writes:
+            print(f"{TITLES[loads.target.name]} rejected {loads.rejected_writes:,} writes with OOM.\n")
+    return rows
 
 
 def add_options(parser) -> None:
@@ -274,13 +299,10 @@ def run(chosen) -> None:
     print(machine(kinds(",".join(sorted({"valkey" if name == "valkey" else "torc" for name in names})))) + "\n")
     os.environ.setdefault("TORC_CORES", "1")
     os.environ.setdefault("TORC_REHEARSAL", "yes" if size.is_full else "no")
-    columns = {}
-    for name in names:
-        say(TITLES[name])
-        with ExitStack() as stack:
-            certificate = stack.enter_context(Certificate()) if chosen.tls else None
-            columns[TITLES[name]] = _measure(stack, ThreeMachines(stack, name, size, certificate), size, chosen)
+    with ExitStack() as stack:
+        certificate = stack.enter_context(Certificate()) if chosen.tls else None
+        say("starting")
+        rows = _measure(stack, [ThreeMachines(stack, name, size, certificate) for name in names], size, chosen)
     method = "one journal cycle each" if size.is_full else f"{medians(SHORT_ROUNDS)} without journal rewrites"
     print(f"CPU time per request over all processes, {method}; {chosen.rate:,} single requests per second:\n")
-    rows = [[row, *(column[row] for column in columns.values())] for row in columns[TITLES[names[0]]]]
-    print(table(["three machines with TLS" if chosen.tls else "three machines", *columns], rows))
+    print(table(["three machines with TLS" if chosen.tls else "three machines", *map(TITLES.get, names)], rows))
