@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import itertools
 import json
+import logging
 import random
 import threading
 import time
@@ -23,6 +24,7 @@ from ..report import say
 from .deployment import HOSTS, Deployment
 from .ledger import Ledger
 
+LOG = logging.getLogger(__name__)
 TIMEOUT_S = 1
 RETURN_HOME_S = 45
 STALE_S = 3  # the shield's window, and one load
@@ -59,6 +61,7 @@ class Client:
 
     def __exit__(self, _kind, error, _trace) -> None:
         if isinstance(error, redis.RedisError):
+            LOG.info("%s: %r", HOSTS[self.at], error)
             self.at, self.moved = (self.at + 1) % len(HOSTS), time.monotonic()
 
 
