@@ -61,7 +61,7 @@ class Client:
 
     def __exit__(self, _kind, error, _trace) -> None:
         if isinstance(error, redis.RedisError):
-            LOG.info("%s: %r", HOSTS[self.at], error)
+            LOG.info("%s: %s: %s", HOSTS[self.at], type(error).__name__, error)
             self.at, self.moved = (self.at + 1) % len(HOSTS), time.monotonic()
 
 
