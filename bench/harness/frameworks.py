@@ -29,6 +29,7 @@ PATTERNS = {
     "dedupe": "shop~product:*",
     "MediaWiki": "WANCache:shop:product:*v",
     "cacheops": "as:*",
+    "Beaker": "beaker_cache:shop:product:*",
 }
 
 NODE_LIBRARIES = {"Node": "ioredis"} | {name: name.lower() for name in ("bentocache", "Keyv", "cachified", "dedupe")}
@@ -68,6 +69,7 @@ def build(name, folder):
         "dogpile": [DEBIANS_PYTHON, "-B", FOLDER / "with_dogpile.py"],
         "Symfony": ["php", FOLDER / "with_symfony.php"],
         "cacheops": [DEBIANS_PYTHON, "-B", FOLDER / "with_cacheops.py"],
+        "Beaker": [DEBIANS_PYTHON, "-B", FOLDER / "with_beaker.py"],
         "FETCH": [DEBIANS_PYTHON, "-B", FOLDER / "with_fetch.py"],
     }[name]
 

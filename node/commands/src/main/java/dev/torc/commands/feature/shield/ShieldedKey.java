@@ -122,10 +122,14 @@ final class ShieldedKey {
         state.missed(nowMs + rule.history.expectedMs(0), nowMs);
     }
 
-    /** Called when a client finds no value to delete or replace. During a forced load, the shield has misled it. */
+    /**
+     * Called when a client finds no value to delete or replace. In the middle of a load, that is a writer which now
+     * sends no delete, or a reader which waits for the loader's lock. During a forced load, the shield has misled it.
+     */
     void hiddenFromWriter(long nowMs) {
-        if (state.isForced() && state.isLoading() && !beganWithProbe) {
-            state.doubt(true, nowMs + rule.windowMs(), nowMs);
+        boolean isMidLoad = nowMs - beganMs >= rule.history.tooShortMs() && nowMs - missedMs < rule.history.longestMs();
+        if (state.isLoading() && (isMidLoad || state.isForced())) {
+            state.doubt(!beganWithProbe, nowMs + rule.windowMs(), nowMs);
         }
     }
 

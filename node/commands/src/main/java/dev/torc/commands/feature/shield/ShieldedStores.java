@@ -111,7 +111,7 @@ public final class ShieldedStores {
      */
     private static boolean survivesDoubt(
             Call call, PartitionShield shield, ShieldedKey known, boolean differs, long ttlMs, long nowMs) {
-        if (known.rule.listedMs >= known.beganMs) {
+        if (known.state.isForced() && known.rule.listedMs >= known.beganMs) {
             known.hiddenFromWriter(nowMs);
         }
         if (known.state.isUnverified() && differs) {

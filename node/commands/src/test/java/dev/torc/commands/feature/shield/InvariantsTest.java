@@ -500,6 +500,28 @@ class InvariantsTest {
         assertThat(server.run("60000; A get p:1")).isEqualTo("new");
     }
 
+    /** Beaker's loader asks EXISTS twice. Its writer asks too, on any connection, and then finds nothing to delete. */
+    @ParameterizedTest
+    @ValueSource(strings = {"A", "B"})
+    void aLoadDuringWhichAClientLookedForItsKeyIsVerifiedOnce(String writer) {
+        String load = "A exists p:1; A exists p:1; 20; " + writer + " exists p:1; 20; A set p:1 v ex 600";
+        assertThat(server.run(load + "; 2001; A exists p:1")).isEqualTo(":0");
+        assertThat(server.run(load + "; 60000; A exists p:1")).isEqualTo(":1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "B exists p:1; 5000; "})
+    void aLoadersOwnExistsCausesNoVerification(String earlier) {
+        assertThat(server.run(earlier + "A exists p:1; 1; A exists p:1; 40; A set p:1 v ex 600; 60000; A get p:1"))
+                .isEqualTo("v");
+    }
+
+    @Test
+    void aScanDuringAnOrdinaryLoadCausesNoVerification() {
+        assertThat(server.run("A get p:1; 20; B scan 0; 20; A set p:1 v ex 600; 60000; A get p:1"))
+                .isEqualTo("v");
+    }
+
     @Test
     void savedLoadsPayForAnEarlyReloadAfterAChange() {
         server.run("B del p:1");
