@@ -14,6 +14,9 @@ final class ShieldedKey {
     /** The saved loads that justify an early reload. */
     private static final int SAVED_PER_RELOAD = 8;
 
+    /** A loader's own EXISTS comes within this time of its first miss or its SET. */
+    private static final int OWN_PROBE_MS = 3;
+
     final KeyLoads loads = new KeyLoads();
     final KeyState state = new KeyState();
     final WaitingReaders readers = new WaitingReaders();
@@ -38,6 +41,9 @@ final class ShieldedKey {
 
     /** Whether EXISTS began the round. Its readers may all be loading already, so they do not show that waits pay. */
     boolean beganWithProbe;
+
+    /** When EXISTS first missed again in such a round, too late to be its loader's; or 0. */
+    private long probedMs;
 
     /** False if the round began after a drop, when a client may only have been reading its value back. */
     private boolean isTimed;
@@ -113,24 +119,31 @@ final class ShieldedKey {
         if (!state.isLoading() || nowMs - missedMs >= rule.history.longestMs()) {
             beganMs = nowMs;
             beganWithProbe = isProbe;
+            probedMs = 0;
             isTimed = !state.isDropped();
             isMistimed = readers.isFruitless() && state.isLoading();
             misses = 0;
             saved = isRefreshing ? CROWD : readers.hasBeenWoken() ? saved : 0;
+        } else if (isProbe && beganWithProbe && probedMs == 0 && nowMs - beganMs >= OWN_PROBE_MS) {
+            probedMs = nowMs;
         }
         missedMs = nowMs;
         state.missed(nowMs + rule.history.expectedMs(0), nowMs);
     }
 
-    /**
-     * Called when a client finds no value to delete or replace. In the middle of a load, that is a writer which now
-     * sends no delete, or a reader which waits for the loader's lock. During a forced load, the shield has misled it.
-     */
+    /** Called when a client finds no value to delete or replace. During a forced load, the shield has misled it. */
     void hiddenFromWriter(long nowMs) {
-        boolean isMidLoad = nowMs - beganMs >= rule.history.tooShortMs() && nowMs - missedMs < rule.history.longestMs();
-        if (state.isLoading() && (isMidLoad || state.isForced())) {
-            state.doubt(!beganWithProbe, nowMs + rule.windowMs(), nowMs);
+        if (state.isForced() && state.isLoading() && !beganWithProbe) {
+            state.doubt(true, nowMs + rule.windowMs(), nowMs);
         }
+    }
+
+    /**
+     * Returns whether another client has looked for the key in the middle of this load. It is a reader that waits for
+     * the loader's lock, or a writer that found nothing to delete.
+     */
+    boolean wasProbedMidLoad(long nowMs) {
+        return state.isLoading() && probedMs != 0 && nowMs - probedMs >= OWN_PROBE_MS;
     }
 
     void readerWaits() {

@@ -111,7 +111,7 @@ public final class ShieldedStores {
      */
     private static boolean survivesDoubt(
             Call call, PartitionShield shield, ShieldedKey known, boolean differs, long ttlMs, long nowMs) {
-        if (known.state.isForced() && known.rule.listedMs >= known.beganMs) {
+        if (known.rule.listedMs >= known.beganMs) {
             known.hiddenFromWriter(nowMs);
         }
         if (known.state.isUnverified() && differs) {
@@ -127,7 +127,7 @@ public final class ShieldedStores {
         boolean isInherited =
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
         boolean isSurplus = isContested && known.loads.open(nowMs) == 0;
-        if (isContested || known.readers.hasAny() || isInherited) {
+        if (isContested || known.readers.hasAny() || known.wasProbedMidLoad(nowMs) || isInherited) {
             // EXISTS opens no load, so all SETs of a round that it began look surplus.
             known.state.doubt(isSurplus && !known.beganWithProbe, nowMs + known.rule.windowMs(), nowMs);
         }

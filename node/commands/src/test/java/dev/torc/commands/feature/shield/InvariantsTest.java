@@ -509,17 +509,19 @@ class InvariantsTest {
         assertThat(server.run(load + "; 60000; A exists p:1")).isEqualTo(":1");
     }
 
+    /** Beaker alone, a warmer that checks twice, Laravel's {@code add}, and readers that pipeline GET and TTL. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "B exists p:1; 5000; "})
-    void aLoadersOwnExistsCausesNoVerification(String earlier) {
-        assertThat(server.run(earlier + "A exists p:1; 1; A exists p:1; 40; A set p:1 v ex 600; 60000; A get p:1"))
-                .isEqualTo("v");
-    }
-
-    @Test
-    void aScanDuringAnOrdinaryLoadCausesNoVerification() {
-        assertThat(server.run("A get p:1; 20; B scan 0; 20; A set p:1 v ex 600; 60000; A get p:1"))
-                .isEqualTo("v");
+    @ValueSource(
+            strings = {
+                "A exists p:1; 2; A exists p:1; 40",
+                "B exists p:1; 5000; A exists p:1; 2; A exists p:1; 40",
+                "A exists p:1; 100; A exists p:1; 1",
+                "A get p:1; 40; A exists p:1",
+                "A get p:1; A ttl p:1; 20; B get p:1; B ttl p:1; 20; B set p:1 v ex 600",
+                "A get p:1; 20; B scan 0; 20"
+            })
+    void otherLooksAtAMissingKeyCauseNoVerification(String steps) {
+        assertThat(server.run(steps + "; A set p:1 v ex 600; 60000; A get p:1")).isEqualTo("v");
     }
 
     @Test
