@@ -213,6 +213,34 @@ class PlannedMovesTest {
     }
 
     @Test
+    void waitOutlastsOneShardsHandoverAfterAnotherShardHasAnswered() {
+        int half = Slots.COUNT / 2;
+        ClusterPlacement.Range other =
+                new ClusterPlacement.Range(0, half - 1, NodeAddress.of("127.0.0.1", 3), List.of());
+        NodeAddress old = NodeAddress.of("127.0.0.1", 1);
+        NodeAddress promoted = NodeAddress.of("127.0.0.1", 2);
+        cluster.place(ClusterPlacement.of(
+                List.of(other, new ClusterPlacement.Range(half, Slots.COUNT - 1, old, List.of(promoted)))));
+        client.say("SET a v");
+        assertThat(cluster.asked("SET a v").send("+OK\r\n").port()).isEqualTo(1);
+        client.say("SET b v");
+        assertThat(cluster.asked("SET b v").send("+OK\r\n").port()).isEqualTo(3);
+        assertThat(client.replies()).isEqualTo("+OK +OK ");
+
+        cluster.place(ClusterPlacement.of(
+                List.of(other, new ClusterPlacement.Range(half, Slots.COUNT - 1, promoted, List.of(old)))));
+        Peer demoted = cluster.asked("TORC ASK handover");
+        client.say("WAIT 1 0");
+        assertThat(cluster.asked("WAIT 1 0").send(":2\r\n").port()).isEqualTo(3);
+        assertThat(client.replies()).isEmpty();
+
+        demoted.send("+1-99\r\n");
+        cluster.asked("TORC AWAIT 1-99 1").send(":1\r\n");
+        assertThat(cluster.asked("WAIT 1 0").send(":1\r\n").port()).isEqualTo(2);
+        assertThat(client.replies()).isEqualTo(":1 ");
+    }
+
+    @Test
     void waitIsUncertainOnceIfAnyFailoverHasLostWrites() {
         write();
         handOver(1, 2, "-ERR the position was lost");

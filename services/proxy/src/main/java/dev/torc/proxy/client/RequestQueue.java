@@ -645,11 +645,13 @@ final class RequestQueue {
         boolean movedAway = !groupsHold();
         placement = loop.placement();
         for (ClientRequest request : all) {
-            if (request.term != null && (request.term.latest().isLost() || !wantsRepeat(request))) {
-                endWait(request);
-                continue;
-            }
-            if (movedAway || !wantsRepeat(request) || !request.readOnly && wasOvertaken(request)) {
+            if (request.term != null) {
+                // A part of WAIT follows its term instead of a group, and the other parts may finish first.
+                if (request.term.latest().isLost() || !wantsRepeat(request)) {
+                    endWait(request);
+                    continue;
+                }
+            } else if (movedAway || !wantsRepeat(request) || !request.readOnly && wasOvertaken(request)) {
                 loop.stats().notExecuted++;
                 finish(request, request.problem);
                 continue;
