@@ -14,6 +14,7 @@ package dev.torc.commands.feature.shield;
  * DROPPED                   a miss                                      LOADING
  * LOADING                   an invalidation                             OVERTAKEN
  * DROPPED, any with a value an invalidation                             MISSING
+ * LOADING, after NEW        a SET, if a summary was lost                now forced    down to the reserve
  * OVERTAKEN                 a SET that saves an unpaid stampede         unchanged     +1, for its drop
  * any                       the suspect SETs of one invalidation        DROPPED       -1
  * any                       a SET in an invalidation's window           PROVISIONAL   needs 1, or trust
@@ -157,7 +158,7 @@ final class KeyState {
             trust = isUndisturbed && !isLoading() ? TRUSTED : trust;
             isUndisturbed = true;
         }
-        if (nowMs < owedUntilMs) {
+        if (isOwed(nowMs)) {
             isForced = true;
             if ((hasValue() || nowMs <= deadlineMs) && nowMs + SKEW_MS >= windowEndMs + delayMs) {
                 backoff.verifying();
@@ -171,6 +172,12 @@ final class KeyState {
         followsDelete = isLoading() ? followsDelete : state == State.MISSING && !isQuiet;
         state = isLoading() ? state : State.LOADING;
         busyUntilMs = Math.max(busyUntilMs, dueMs + QUIET_MS);
+    }
+
+    /** Treats this round as a verification that has used up its credit. Invalidations are still verified. */
+    void assumeForced() {
+        isForced = true;
+        credit = Math.min(credit, RESERVE);
     }
 
     void invalidated(long atMs) {
@@ -359,6 +366,11 @@ final class KeyState {
     /** Returns whether the next verification needs times of the {@link Backoff} that a {@link #summary} lacks. */
     boolean mayBeInChain(long nowMs) {
         return nowMs < owedUntilMs && backoff.isTimed();
+    }
+
+    /** Returns whether a miss now would be the shield's doing. */
+    boolean isOwed(long nowMs) {
+        return nowMs < owedUntilMs;
     }
 
     boolean isInWindow(long nowMs) {

@@ -50,6 +50,9 @@ final class PartitionShield implements DeleteListener {
     /** The {@link KeyState#summary} of each forgotten key whose next miss is a verification. */
     private final RecentChanges unverified;
 
+    /** How many summaries were displaced, less the loads that have been taken for their verifications. */
+    private long lostSummaries;
+
     /** @param partitions how many the server has, a power of two */
     PartitionShield(Shield shield, int partitions) {
         int size = Math.max(KEYS_MAX / partitions, WAYS);
@@ -154,8 +157,9 @@ final class PartitionShield implements DeleteListener {
 
     private void forget(ShieldedKey key, long nowMs) {
         long summary = key.state.summary(nowMs);
-        if (summary != 0) {
-            unverified.add(key.db, key.hash, summary);
+        if (summary != 0 && unverified.add(key.db, key.hash, summary) > nowMs) {
+            lostSummaries++;
+            key.rule.count(ActiveRule.Counter.FORGOTTEN_KEYS);
         }
         long openUntilMs = key.loads.openUntilMs(nowMs);
 
@@ -164,6 +168,19 @@ final class PartitionShield implements DeleteListener {
             heldOff.raise(key.hash, key.loads.outdatedUntilMs(nowMs), nowMs);
             key.rule.count(ActiveRule.Counter.FORGOTTEN_KEYS);
         }
+    }
+
+    /**
+     * Called for a load's SET. A key whose summary was displaced returns as a new one, so its verification could be
+     * verified again. Nobody can tell which key that is, so the next new key takes its place. The partition then makes
+     * no more guesses than it has ordinary loads, however many keys there are.
+     */
+    void chargeLostSummary(ShieldedKey key) {
+        if (key.isNew && lostSummaries > 0 && key.rule.isAdaptive()) {
+            lostSummaries--;
+            key.state.assumeForced();
+        }
+        key.isNew = false;
     }
 
     // ---- loads that are not counted

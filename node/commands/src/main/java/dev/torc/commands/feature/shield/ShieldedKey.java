@@ -28,6 +28,9 @@ final class ShieldedKey {
     /** When the key was last asked for, on the shield's clock. */
     long usedMs;
 
+    /** Whether nothing was known of the key, and no load has ended since. */
+    boolean isNew;
+
     /** The number of the last invalidation of tags before the open loads began. */
     long invalidation;
 
@@ -89,6 +92,7 @@ final class ShieldedKey {
         state.reset(summary);
         db = itsDb;
         hash = itsHash;
+        isNew = summary == 0;
         missedMs = 0;
         beganWithProbe = false;
         loadMs = 0;
@@ -131,9 +135,22 @@ final class ShieldedKey {
         state.missed(nowMs + rule.history.expectedMs(0), nowMs);
     }
 
-    /** Called when a client finds no value to delete or replace. During a forced load, the shield has misled it. */
+    /** Called when a client finds no value that it might delete. During a forced load, the shield has misled it. */
     void hiddenFromWriter(long nowMs) {
         if (state.isForced() && state.isLoading() && !beganWithProbe) {
+            state.doubt(true, nowMs + rule.windowMs(), nowMs);
+        }
+    }
+
+    /**
+     * Called when a writer finds no value to replace. If the shield has expired it, the write is lost, and the next
+     * load may come before its commit is visible.
+     */
+    void lostWrite(long nowMs) {
+        if (state.isOwed(nowMs) && !state.isLoading()) {
+            foundMissing(true, nowMs);
+        }
+        if (state.isForced() && state.isLoading()) {
             state.doubt(true, nowMs + rule.windowMs(), nowMs);
         }
     }

@@ -150,17 +150,20 @@ public final class ShieldedReads {
     /** Returns the expiry time that a client sees. Tools that copy or cache a value need its deadline. */
     public static long expireAtMs(Call call, long record) {
         long layout = Record.layout(record);
-        return Record.extension(record, layout) != 0
-                        && !onlyObserves(call.client())
-                        && Reader.proxyReads(call.client()) != ProxyReads.EXACT
+        return Record.extension(record, layout) != 0 && !onlyObserves(call.client())
                 ? ProvisionalMark.clientExpireAtMs(record)
                 : Record.expireAtMs(record, layout);
     }
 
-    /** A proxy asks for the TTL of the hot keys that it tracks, precisely so that they can be refreshed early. */
-    private static boolean onlyObserves(Client client) {
+    /**
+     * Returns whether a client has NO-TOUCH on, here or at its proxy. A proxy also asks for the TTL of the hot keys
+     * that it tracks, precisely so that they can be refreshed early.
+     */
+    static boolean onlyObserves(Client client) {
         ProxyReads reads = Reader.proxyReads(client);
-        return client.noTouch() || reads != null && reads != ProxyReads.WATCHED && ClientTracking.of(client) != null;
+        return client.noTouch()
+                || reads == ProxyReads.EXACT
+                || reads != null && reads != ProxyReads.WATCHED && ClientTracking.of(client) != null;
     }
 
     // ---- hits

@@ -120,6 +120,7 @@ public final class ShieldedStores {
         if (!known.wasMissed(nowMs)) {
             return true;
         }
+        shield.chargeLostSummary(known);
         // Verifying a writer's value could replace it with that of a lagging database replica.
         boolean isWrite = known.rule.isAdaptive() && known.isRoundOver(Reader.idOf(call.client()), nowMs);
         boolean isContested = known.state.hasValue() && differs && !isWrite;
@@ -127,7 +128,9 @@ public final class ShieldedStores {
         boolean isInherited =
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
         boolean isSurplus = isContested && known.loads.open(nowMs) == 0;
-        if (isContested || known.readers.hasAny() || known.wasProbedMidLoad(nowMs) || isInherited) {
+        boolean mayHaveRaced = isContested || known.readers.hasAny() || known.wasProbedMidLoad(nowMs);
+        // A client that only observes is a warmer, whose values nobody else may be able to store.
+        if (mayHaveRaced && !ShieldedReads.onlyObserves(call.client()) || isInherited) {
             // EXISTS opens no load, so all SETs of a round that it began look surplus.
             known.state.doubt(isSurplus && !known.beganWithProbe, nowMs + known.rule.windowMs(), nowMs);
         }
@@ -193,8 +196,9 @@ public final class ShieldedStores {
     /** Notes that a command like SET XX has found no value to replace. */
     public static void foundNothing(Call call, Key key) {
         if (PartitionShield.of(call.partition(key)) instanceof PartitionShield shield
-                && shield.find(call.db(), key.hash()) instanceof ShieldedKey known) {
-            known.hiddenFromWriter(shield.shield.nowMs());
+                && shield.ruleOf(key) instanceof ActiveRule rule) {
+            long nowMs = shield.shield.nowMs();
+            shield.open(call.db(), key, rule, nowMs).lostWrite(nowMs);
         }
     }
 

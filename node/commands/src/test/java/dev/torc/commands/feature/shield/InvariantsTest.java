@@ -233,6 +233,60 @@ class InvariantsTest {
         assertThat(server.run(stampede + "; C get {p}:1")).isEqualTo("b");
     }
 
+    /** All keys share a partition, and are more than it has summaries for. */
+    @ParameterizedTest
+    @ValueSource(strings = {"A exists K; 5; B exists K; 5; A set K v", "A get K; B get K; B set K a; A set K b"})
+    void aLongTailOfKeysIsNotVerifiedOverAndOver(String load) {
+        int keys = 50_000;
+        int rounds = 0;
+        for (int pass = 0; pass < 3; pass++) {
+            for (int i = 0; i < keys; i++) {
+                if (server.run("A object encoding {p}:" + i).equals(MISS)) {
+                    server.run(load.replace("K", "{p}:" + i));
+                    rounds++;
+                }
+            }
+            server.run("3000");
+        }
+        assertThat(rounds).isBetween(keys + 1, 2 * keys);
+        assertThat(server.figure(ActiveRule.Counter.FORGOTTEN_KEYS)).isPositive();
+    }
+
+    /** The writer only updates what is cached, and the reader's database replica lags. */
+    @ParameterizedTest
+    @ValueSource(strings = {"get", "exists"})
+    void anUpdateThatMeetsAnExpiredGuessIsVerifiedOnce(String read) {
+        loadWhileOthersWait(1, "old");
+        String race = "4000; B set p:1 new xx; 100; A " + read + " p:1; 20; A set p:1 old ex 600; 2100; A get p:1";
+        assertThat(server.run(race)).isEqualTo(MISS);
+        assertThat(server.run("B set p:1 new xx; 20; A set p:1 new ex 600; 60000; A get p:1"))
+                .isEqualTo("new");
+    }
+
+    @Test
+    void anUpdateOfAKeyThatIsMissingAnywayCausesNoVerification() {
+        assertThat(server.run("B set p:1 new xx; 100; A get p:1; 20; A set p:1 v ex 600; 60000; A get p:1"))
+                .isEqualTo("v");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "client no-touch on, A exists p:1; 20; B exists p:1; 20; W set p:1 v",
+        "client no-touch on, W get p:1; W get p:1; 20; W set p:1 first; W set p:1 v",
+        "client capa proxy-reads-exact, A exists p:1; 20; B exists p:1; 20; W set p:1 v",
+        "client capa proxy-reads-exact, W exists p:1; 20; W exists p:1; 20; A set p:1 v"
+    })
+    void aWarmerWithNoTouchCausesNoGuess(String mode, String steps) {
+        assertThat(server.run("W " + mode + "; " + steps + "; 60000; A get p:1"))
+                .isEqualTo("v");
+    }
+
+    @Test
+    void aWarmerWithNoTouchIsStillVerifiedAfterADelete() {
+        assertThat(server.run("W client no-touch on; B del p:1; W set p:1 old; 3000; A get p:1"))
+                .isEqualTo(MISS);
+    }
+
     @Test
     void aDeleteDuringTheVerificationStillCounts() {
         server.run("A get p:1; A del p:1; A set p:1 v; A get p:1; A set p:1 v; 3000");
