@@ -395,7 +395,7 @@ public final class Compression {
                 // The dictionary takes its memory before it saves any.
                 toleratedBytes = Math.max(
                         toleratedBytes,
-                        Math.min(memory.usedBytes(), memory.maxmemory())
+                        Math.min(memory.usedBytes(), Math.max(memory.maxmemory(), toleratedBytes))
                                 + Dictionary.memoryBytes(better.get().dictionary().length)
                                 + headroom());
                 dictionaries.add(better.get().dictionary()).release();

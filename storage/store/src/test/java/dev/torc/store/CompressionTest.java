@@ -277,6 +277,23 @@ class CompressionTest {
     }
 
     @Test
+    void aDictionaryThatIsTrainedFarAboveTheLimitEvictsNothing() {
+        KeyspaceMemory memory = keyspace.memory();
+        compression.mode(Compression.Mode.NO);
+        write(1, 0, 3 * KEYS);
+        memory.evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW);
+        memory.maxmemory(memory.usedBytesNow() / 3);
+        compression.mode(Compression.Mode.YES);
+        do {
+            memory.evictSome(100, NOW, random::nextLong);
+        } while (compression.work(random::nextLong));
+
+        assertThat(memory.dictionaryBytes()).isPositive();
+        assertThat(keyspace.size()).isEqualTo(3 * KEYS);
+        assertThat(memory.isShortOf(0)).isFalse();
+    }
+
+    @Test
     void aPromotedReplicaCompressesOnlyAsLongAsItsDataNeedsIt() {
         compression.mode(Compression.Mode.NO);
         keyspace.memory().maxmemory(1 << 20);
