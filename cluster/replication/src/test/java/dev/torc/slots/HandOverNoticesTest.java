@@ -5,8 +5,10 @@ import static dev.torc.server.Notices.notice;
 import static dev.torc.server.Notices.overTls;
 import static dev.torc.server.Notices.tlsLines;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica tells node-redis where its shard's primary is. That one is only a name here. */
 @Large
@@ -37,7 +41,7 @@ class HandOverNoticesTest {
 
     @BeforeEach
     void start() throws IOException {
-        shards = new TwoShards(directory);
+        shards = new TwoShards(directory, "dbfilename dump.rdb");
         shards.slots(0).rest();
         followIn(2);
     }
@@ -162,6 +166,73 @@ class HandOverNoticesTest {
             shards.server(0).close();
 
             assertThat(System.nanoTime() - beganNs).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
+        }
+    }
+
+    /** The snapshot can hold up the event loop for longer than a client waits for its redirect. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFormerPrimaryTakesItsLastSnapshotAfterItsLastRedirect(boolean isSignal) throws Exception {
+        try (TestClient client = shards.connect(0);
+                TestClient operator = shards.connect(0)) {
+            assertThat(client.ask("incr a")).startsWith("-MOVED");
+            if (isSignal) {
+                ShutdownRequest request = new ShutdownRequest(true, false, false, false);
+                Thread.ofPlatform().start(() -> shards.server(0).shutdownInTurn(request));
+            } else {
+                operator.send("shutdown save\r\n");
+            }
+
+            long redirectedMs = 0;
+            for (int round = 0; round < 50; round++) {
+                Thread.sleep(10);
+                redirectedMs = System.currentTimeMillis();
+                assertThat(client.ask("incr a")).startsWith("-MOVED");
+            }
+            shards.server(0).awaitEnd();
+
+            assertThat(directory.resolve("shard0/dump.rdb").toFile().lastModified())
+                    .isGreaterThan(redirectedMs);
+        }
+    }
+
+    @Test
+    void aPrimaryThatIsHandingOverRedirectsItsClientsBeforeItsLastSnapshot() throws Exception {
+        ClusterView.Node me = new ClusterView.Node("1".repeat(40), "127.0.0.1", "", shards.port(0), tlsPort, "", false);
+        ClusterView.Shard shard = new ClusterView.Shard("first", 3, me, List.of(PRIMARY), true);
+        shards.slots(0).show(new ClusterView(103, me, List.of(shard), List.of(), new short[Slots.COUNT]));
+        try (TestClient client = shards.connect(0);
+                TestClient operator = shards.connect(0)) {
+            shards.role(0).holdWrites(true);
+            client.send("incr a\r\n");
+            operator.send("shutdown save\r\n");
+            Thread.sleep(300);
+
+            long redirectedMs = System.currentTimeMillis();
+            followIn(4);
+            shards.role(0).holdWrites(false);
+
+            assertThat(client.reply()).startsWith("-MOVED");
+            shards.server(0).awaitEnd();
+            assertThat(directory.resolve("shard0/dump.rdb").toFile().lastModified())
+                    .isGreaterThan(redirectedMs);
+        }
+    }
+
+    @Test
+    void aClientThatIgnoresRedirectsCannotPreventAShutdown() throws IOException {
+        try (TestClient client = shards.connect(0);
+                TestClient operator = shards.connect(0)) {
+            assertThat(client.ask("incr a")).startsWith("-MOVED");
+            operator.send("shutdown save\r\n");
+
+            assertThatIOException().isThrownBy(() -> {
+                for (int round = 0; round < 600; round++) {
+                    Thread.sleep(100);
+                    client.ask("incr a");
+                }
+            });
+            assertThat(directory.resolve("shard0/dump.rdb")).exists();
         }
     }
 

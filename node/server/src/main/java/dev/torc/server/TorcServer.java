@@ -65,9 +65,6 @@ public final class TorcServer implements AutoCloseable {
     private static final int PARTITIONS_MAX = 1024;
     private static final long DRAIN_MS = 3_000;
 
-    /** How long a former primary goes on redirecting clients at most, before it stops. */
-    private static final long LEAVING_MS = 6_000;
-
     private static final long PAUSE_CHECK_MS = 10;
 
     /** What the program around provides. The defaults suit a server inside another program, such as a test. */
@@ -478,7 +475,20 @@ public final class TorcServer implements AutoCloseable {
      * @return false if saving failed or was aborted, and the server goes on
      */
     public boolean shutdownInTurn(ShutdownRequest request) {
+        if (!request.now()) {
+            awaitLeavingClients();
+        }
         return shutdown(request, true);
+    }
+
+    private void awaitLeavingClients() {
+        try {
+            while (HandOverNotices.of(state).delaysShutdown()) {
+                Thread.sleep(PAUSE_CHECK_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private boolean shutdown(ShutdownRequest request, boolean inTurn) {
@@ -545,7 +555,7 @@ public final class TorcServer implements AutoCloseable {
             awaitEndOf(() -> state.pause().isOn(state.wallMs()));
             state.pause().end(Pause.Reason.FAILOVER);
             Maintenance.of(state).end();
-            awaitEndOf(HandOverNotices.of(state)::areClientsLeaving, LEAVING_MS);
+            awaitLeavingClients();
             RunningScripts.of(state).ending(true);
             // Scripts that have written get a last while.
             if (!transport.drain(DRAIN_MS) && !awaitEndOf(RunningScripts.of(state)::isRunning)) {
@@ -584,11 +594,7 @@ public final class TorcServer implements AutoCloseable {
 
     /** Waits while a condition holds, for {@link #DRAIN_MS} at most. Returns whether it has ended. */
     private boolean awaitEndOf(BooleanSupplier condition) throws InterruptedException {
-        return awaitEndOf(condition, DRAIN_MS);
-    }
-
-    private boolean awaitEndOf(BooleanSupplier condition, long limitMs) throws InterruptedException {
-        long deadlineNs = state.nanoTime() + limitMs * 1_000_000;
+        long deadlineNs = state.nanoTime() + DRAIN_MS * 1_000_000;
         while (condition.getAsBoolean() && state.nanoTime() - deadlineNs < 0) {
             Thread.sleep(PAUSE_CHECK_MS);
         }

@@ -97,6 +97,10 @@ public final class Pause {
         return byCommand.isOn(nowMs) || byFailover.isOn(nowMs);
     }
 
+    public boolean isOnForFailover(long nowMs) {
+        return byFailover.isOn(nowMs);
+    }
+
     /**
      * Whether a command has to wait. If so, its client is postponed until the pause is over.
      *

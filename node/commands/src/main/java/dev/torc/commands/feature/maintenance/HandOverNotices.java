@@ -5,6 +5,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -15,6 +16,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,11 @@ public final class HandOverNotices implements AdmissionCheck {
 
     /** Clients are taken to know the new primary when nobody has been redirected for this long. */
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long such clients can delay a shutdown in all. */
+    private static final long DELAY_NS_MAX = TimeUnit.SECONDS.toNanos(6);
+
+    private static final long DELAY_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** A connection that has had the real notice, and is expected to close. */
     private static final class Departure {
@@ -93,6 +100,9 @@ public final class HandOverNotices implements AdmissionCheck {
     /** When this node ceased to lead, or last redirected a client since. */
     private volatile long redirectedNs;
 
+    /** When clients first delayed a shutdown since this node's role changed. */
+    private OptionalLong delayBeganNs = OptionalLong.empty();
+
     private HandOverNotices(ServerState server) {
         this.server = server;
         server.whenForgotten(this::forget);
@@ -116,6 +126,7 @@ public final class HandOverNotices implements AdmissionCheck {
         if (led != leads) {
             redirectedNs = server.nanoTime();
             hasLed = led;
+            delayBeganNs = OptionalLong.empty();
         }
         if (mine == null || isEmptied) {
             return;
@@ -160,12 +171,27 @@ public final class HandOverNotices implements AdmissionCheck {
     }
 
     /**
-     * Returns whether clients of any library still take this node for the primary that it was. It should not stop then:
-     * Lettuce sends commands here until it has read the topology, and they would time out.
+     * Returns whether this node is handing over, or clients still take it for the primary. It should neither stop nor
+     * take its last snapshot then: they send commands here until they have read the topology, and would time out.
      */
-    public synchronized boolean areClientsLeaving() {
-        return hasLed && server.nanoTime() - redirectedNs < QUIET_NS
+    public synchronized boolean delaysShutdown() {
+        long nowNs = server.nanoTime();
+        boolean areLeaving = leads && server.pause().isOnForFailover(server.wallMs())
+                || hasLed && nowNs - redirectedNs < QUIET_NS
                 || departures.values().stream().anyMatch(departure -> departure.isAwaited);
+        if (areLeaving && delayBeganNs.isEmpty()) {
+            delayBeganNs = OptionalLong.of(nowNs);
+        }
+        return areLeaving && nowNs - delayBeganNs.getAsLong() < DELAY_NS_MAX;
+    }
+
+    /** Postpones a client's SHUTDOWN if {@link #delaysShutdown} says so, and returns whether it has. */
+    public boolean postponesShutdown(Client client) {
+        if (!delaysShutdown()) {
+            return false;
+        }
+        client.connection().schedule(Wait.begin(client, this).postpone()::wake, DELAY_CHECK_NS);
+        return true;
     }
 
     private synchronized void tell(Client client, ClusterView view) {

@@ -9,6 +9,7 @@ import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.cluster.LocalReads;
+import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Errors;
@@ -111,7 +112,13 @@ public final class ControlCommands {
             } else {
                 call.reply().error(ServerErrors.NO_SHUTDOWN);
             }
-        } else if (call.server().process().shutdown(new ShutdownRequest(save, noSave, now, force))) {
+        } else if (now || !HandOverNotices.of(call.server()).postponesShutdown(call.client())) {
+            shutDown(call, new ShutdownRequest(save, noSave, now, force));
+        }
+    }
+
+    private static void shutDown(Call call, ShutdownRequest request) {
+        if (call.server().process().shutdown(request)) {
             call.client().closeAfterReply(true);
         } else {
             call.reply().error(ServerErrors.SHUTDOWN_FAILED);
