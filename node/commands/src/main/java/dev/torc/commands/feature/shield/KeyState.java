@@ -79,6 +79,9 @@ final class KeyState {
     /** The bits of a {@link #summary} that hold the length of the chain and the credit. */
     private static final int COUNTS = 0x1FF;
 
+    /** The bit of a {@link #summary} that is left to the caller. */
+    static final int SPARE_BIT = COUNTS + 1;
+
     /** How many invalidations are trusted after a round without any. The limit covers keys whose loaders differ. */
     private static final int TRUSTED = 16;
 
@@ -145,7 +148,7 @@ final class KeyState {
     /** Returns until when a verification is outstanding, with the {@link #COUNTS} in the lowest bits; or 0. */
     long summary(long nowMs) {
         return hasValue() && nowMs < owedUntilMs
-                ? owedUntilMs & ~COUNTS | (long) backoff.length() << CREDIT_BITS | credit
+                ? owedUntilMs & ~(SPARE_BIT | COUNTS) | (long) backoff.length() << CREDIT_BITS | credit
                 : 0;
     }
 

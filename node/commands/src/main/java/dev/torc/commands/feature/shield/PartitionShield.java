@@ -47,7 +47,7 @@ final class PartitionShield implements DeleteListener {
 
     private final RecentChanges changes;
 
-    /** The {@link KeyState#summary} of each forgotten key whose next miss is a verification. */
+    /** The {@link ShieldedKey#summary} of each forgotten key whose next miss is a verification. */
     private final RecentChanges unverified;
 
     /** How many summaries were displaced, less the loads that have been taken for their verifications. */
@@ -156,7 +156,7 @@ final class PartitionShield implements DeleteListener {
     }
 
     private void forget(ShieldedKey key, long nowMs) {
-        long summary = key.state.summary(nowMs);
+        long summary = key.summary(nowMs);
         if (summary != 0 && unverified.add(key.db, key.hash, summary) > nowMs) {
             lostSummaries++;
             key.rule.count(ActiveRule.Counter.FORGOTTEN_KEYS);
@@ -174,9 +174,11 @@ final class PartitionShield implements DeleteListener {
      * Called for a load's SET. A key whose summary was displaced returns as a new one, so its verification could be
      * verified again. Nobody can tell which key that is, so the next new key takes its place. The partition then makes
      * no more guesses than it has ordinary loads, however many keys there are.
+     *
+     * @param isInherited whether the key has just changed owners, in which case it had no summary here
      */
-    void chargeLostSummary(ShieldedKey key) {
-        if (key.isNew && lostSummaries > 0 && key.rule.isAdaptive()) {
+    void chargeLostSummary(ShieldedKey key, boolean isInherited) {
+        if (key.isNew && !isInherited && lostSummaries > 0 && key.rule.isAdaptive()) {
             lostSummaries--;
             key.state.assumeForced();
         }

@@ -85,7 +85,13 @@ final class ShieldedKey {
         this.rule = rule;
     }
 
-    /** Makes this object stand for another key, of which a {@link KeyState#summary} may be left. */
+    /** Returns what must outlast this object until the key's verification, or 0. */
+    long summary(long nowMs) {
+        long summary = state.summary(nowMs);
+        return summary != 0 && beganWithProbe ? summary | KeyState.SPARE_BIT : summary;
+    }
+
+    /** Makes this object stand for another key, of which a {@link #summary} may be left. */
     void reset(int itsDb, long itsHash, long summary) {
         readers.release();
         loads.clear();
@@ -94,7 +100,7 @@ final class ShieldedKey {
         hash = itsHash;
         isNew = summary == 0;
         missedMs = 0;
-        beganWithProbe = false;
+        beganWithProbe = (summary & KeyState.SPARE_BIT) != 0;
         loadMs = 0;
         overtakenMs = 0;
         misses = 0;
@@ -135,18 +141,18 @@ final class ShieldedKey {
         state.missed(nowMs + rule.history.expectedMs(0), nowMs);
     }
 
-    /** Called when a client finds no value that it might delete. During a forced load, the shield has misled it. */
-    void hiddenFromWriter(long nowMs) {
-        if (state.isForced() && state.isLoading() && !beganWithProbe) {
-            state.doubt(true, nowMs + rule.windowMs(), nowMs);
+    /** Called when a look-up finds no value. Unless the key's readers begin like that, it may be a writer's. */
+    void hiddenFromProbe(long nowMs) {
+        if (!beganWithProbe) {
+            hiddenFromWriter(nowMs);
         }
     }
 
     /**
-     * Called when a writer finds no value to replace. If the shield has expired it, the write is lost, and the next
-     * load may come before its commit is visible.
+     * Called when a writer finds no value to replace or delete. If the shield has hidden it, the write is lost, and the
+     * next load may not see its commit.
      */
-    void lostWrite(long nowMs) {
+    void hiddenFromWriter(long nowMs) {
         if (state.isOwed(nowMs) && !state.isLoading()) {
             foundMissing(true, nowMs);
         }

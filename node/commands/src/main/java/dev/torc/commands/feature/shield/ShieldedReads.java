@@ -96,13 +96,13 @@ public final class ShieldedReads {
         long nowMs = shield.shield.nowMs();
         if (record == 0) {
             ShieldedKey missing = shield.open(call.db(), key, rule, nowMs);
-            missing.hiddenFromWriter(nowMs);
+            missing.hiddenFromProbe(nowMs);
             missing.foundMissing(true, nowMs);
             return 0;
         }
         ShieldedKey known = shield.find(call.db(), key.hash());
         if (known != null && known.isRefreshing(record) && known.readers.isUnderWay(nowMs) && allowsEarlyMiss(call)) {
-            known.hiddenFromWriter(nowMs);
+            known.hiddenFromProbe(nowMs);
             return 0;
         }
         shield.probed.raise(key.hash(), nowMs + ShieldRule.WITHIN_MS, nowMs);

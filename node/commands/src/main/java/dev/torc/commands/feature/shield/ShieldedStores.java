@@ -111,8 +111,8 @@ public final class ShieldedStores {
      */
     private static boolean survivesDoubt(
             Call call, PartitionShield shield, ShieldedKey known, boolean differs, long ttlMs, long nowMs) {
-        if (known.rule.listedMs >= known.beganMs) {
-            known.hiddenFromWriter(nowMs);
+        if (known.rule.listedMs >= known.beganMs && known.state.isLoading()) {
+            known.hiddenFromProbe(nowMs);
         }
         if (known.state.isUnverified() && differs) {
             known.state.doubtEndsAt(known.wasMissed(nowMs) ? nowMs + known.rule.windowMs() : 0);
@@ -120,13 +120,13 @@ public final class ShieldedStores {
         if (!known.wasMissed(nowMs)) {
             return true;
         }
-        shield.chargeLostSummary(known);
-        // Verifying a writer's value could replace it with that of a lagging database replica.
-        boolean isWrite = known.rule.isAdaptive() && known.isRoundOver(Reader.idOf(call.client()), nowMs);
-        boolean isContested = known.state.hasValue() && differs && !isWrite;
         long takenOverMs = shield.takenOverMs(known.db, known.hash);
         boolean isInherited =
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
+        shield.chargeLostSummary(known, isInherited);
+        // Verifying a writer's value could replace it with that of a lagging database replica.
+        boolean isWrite = known.rule.isAdaptive() && known.isRoundOver(Reader.idOf(call.client()), nowMs);
+        boolean isContested = known.state.hasValue() && differs && !isWrite;
         boolean isSurplus = isContested && known.loads.open(nowMs) == 0;
         boolean mayHaveRaced = isContested || known.readers.hasAny() || known.wasProbedMidLoad(nowMs);
         // A client that only observes is a warmer, whose values nobody else may be able to store.
@@ -198,7 +198,7 @@ public final class ShieldedStores {
         if (PartitionShield.of(call.partition(key)) instanceof PartitionShield shield
                 && shield.ruleOf(key) instanceof ActiveRule rule) {
             long nowMs = shield.shield.nowMs();
-            shield.open(call.db(), key, rule, nowMs).lostWrite(nowMs);
+            shield.open(call.db(), key, rule, nowMs).hiddenFromWriter(nowMs);
         }
     }
 

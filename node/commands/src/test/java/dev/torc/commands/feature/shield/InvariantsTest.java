@@ -252,15 +252,45 @@ class InvariantsTest {
         assertThat(server.figure(ActiveRule.Counter.FORGOTTEN_KEYS)).isPositive();
     }
 
+    @Test
+    void aLongTailOfKeysDoesNotCostAnInheritedKeyItsVerification() {
+        for (int i = 0; i < 50_000; i++) {
+            server.run("A get K; B get K; B set K a; A set K b".replace("K", "{p}:" + i));
+        }
+        for (int i = 0; i < 20_000; i++) {
+            server.commands.run("get", "{p}:x" + i); // displaces summaries that no load has been charged for
+        }
+        Shield.of(server.commands.server()).takeovers().addAll();
+        assertThat(server.run("100; A get {p}:moved; 20; A set {p}:moved old; 3000; A get {p}:moved"))
+                .isEqualTo(MISS);
+    }
+
     /** The writer only updates what is cached, and the reader's database replica lags. */
     @ParameterizedTest
-    @ValueSource(strings = {"get", "exists"})
-    void anUpdateThatMeetsAnExpiredGuessIsVerifiedOnce(String read) {
+    @CsvSource({
+        "set p:1 new xx; 100, get",
+        "set p:1 new xx; 100, exists",
+        "exists p:1; 0, get",
+        "exists p:1; 1000, get",
+        "ttl p:1; 100, get"
+    })
+    void anUpdateThatMeetsAnExpiredGuessIsVerifiedOnce(String write, String read) {
         loadWhileOthersWait(1, "old");
-        String race = "4000; B set p:1 new xx; 100; A " + read + " p:1; 20; A set p:1 old ex 600; 2100; A get p:1";
+        String race = "4000; B " + write + "; A " + read + " p:1; 20; A set p:1 old ex 600; 2100; A get p:1";
         assertThat(server.run(race)).isEqualTo(MISS);
-        assertThat(server.run("B set p:1 new xx; 20; A set p:1 new ex 600; 60000; A get p:1"))
+        assertThat(server.run("B " + write + "; 20; A set p:1 new ex 600; 60000; A get p:1"))
                 .isEqualTo("new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"get, nil", "exists, v"})
+    void aForgottenKeyStillKnowsHowItsReadersBegin(String read, String afterWindow) {
+        server.run("B del {p}:1; A " + read + " {p}:1; 20; A set {p}:1 v ex 600; 3000");
+        for (int i = 0; i < 20_000; i++) {
+            server.commands.run("get", "{p}:x" + i);
+        }
+        server.run("3000; B exists {p}:1; A " + read + " {p}:1; 20; A set {p}:1 v ex 600");
+        assertThat(server.run("3000; A get {p}:1")).isEqualTo(afterWindow);
     }
 
     @Test
