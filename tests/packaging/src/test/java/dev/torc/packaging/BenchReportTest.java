@@ -49,6 +49,21 @@ class BenchReportTest {
     }
 
     @Test
+    void aPartialRunKeepsTheLineAboutTheMachineAndNamesItsOwnVersion() throws Exception {
+        String prints = script("prints", "printf '| new |\\n|--|\\n'");
+        Path page = Files.writeString(folder.resolve("page.md"), "Machine: old.\n" + block(prints, "first"));
+        Commands.run(Map.of(), report(page));
+        String older = Files.readString(page).replaceFirst("; torc [^;]+;", "; torc 0.1;");
+        Files.writeString(page, older);
+
+        Commands.run(Map.of(), report(page, "prints"));
+
+        assertThat(Files.readString(page))
+                .startsWith(older.lines().findFirst().orElseThrow())
+                .containsPattern("prints` \\(with torc [^,]+\\)\n");
+    }
+
+    @Test
     void namesTheFiguresThatAreATenthWorseThanTheReleasesInTwoRuns() throws Exception {
         String figures = figure("slower", "less", "1.11", "1")
                 + figure("a little slower", "less", "1.09", "1")
