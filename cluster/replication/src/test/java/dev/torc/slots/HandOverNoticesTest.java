@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
@@ -216,6 +217,39 @@ class HandOverNoticesTest {
             shards.server(0).awaitEnd();
             assertThat(directory.resolve("shard0/dump.rdb").toFile().lastModified())
                     .isGreaterThan(redirectedMs);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDelayedShutdownCanBeAborted(boolean isSignal) throws Exception {
+        try (TestClient client = shards.connect(0);
+                TestClient operator = shards.connect(0)) {
+            ShutdownRequest request = new ShutdownRequest(false, true, false, false);
+            FutureTask<Boolean> stays = new FutureTask<>(() -> isSignal
+                    ? !shards.server(0).shutdownInTurn(request)
+                    : operator.ask("shutdown nosave").startsWith("-ERR Errors trying to SHUTDOWN"));
+            assertThat(client.ask("incr a")).startsWith("-MOVED");
+            Thread.ofPlatform().start(stays);
+
+            TwoShards.awaitTrue(() -> client.ask("incr a").startsWith("-MOVED")
+                    && client.ask("shutdown abort").equals("+OK"));
+
+            assertThat(stays.get()).isTrue();
+            assertThat(client.ask("shutdown abort")).isEqualTo("-ERR No shutdown in progress.");
+            assertThat(shards.server(0).isOpen()).isTrue();
+        }
+    }
+
+    @Test
+    void shutdownNowWaitsForNoClient() throws IOException {
+        try (TestClient client = shards.connect(0);
+                TestClient operator = shards.connect(0)) {
+            assertThat(client.ask("incr a")).startsWith("-MOVED");
+            assertThatIOException().isThrownBy(() -> operator.ask("shutdown nosave now"));
+
+            assertThat(HandOverNotices.of(shards.server(0).state()).delaysShutdown())
+                    .isFalse();
         }
     }
 

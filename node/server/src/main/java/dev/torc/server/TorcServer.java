@@ -6,6 +6,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
+import dev.torc.commands.feature.maintenance.HandOverNotices.Turn;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -48,6 +49,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -475,20 +477,13 @@ public final class TorcServer implements AutoCloseable {
      * @return false if saving failed or was aborted, and the server goes on
      */
     public boolean shutdownInTurn(ShutdownRequest request) {
-        if (!request.now()) {
-            awaitLeavingClients();
+        HandOverNotices handOvers = HandOverNotices.of(state);
+        Turn turn = request.now() ? Turn.GO : handOvers.turnOf(Thread.currentThread(), false);
+        while (turn == Turn.WAIT) {
+            LockSupport.parkNanos(PAUSE_CHECK_MS * 1_000_000);
+            turn = handOvers.turnOf(Thread.currentThread(), true);
         }
-        return shutdown(request, true);
-    }
-
-    private void awaitLeavingClients() {
-        try {
-            while (HandOverNotices.of(state).delaysShutdown()) {
-                Thread.sleep(PAUSE_CHECK_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        return turn == Turn.GO && shutdown(request, true);
     }
 
     private boolean shutdown(ShutdownRequest request, boolean inTurn) {
@@ -498,6 +493,9 @@ public final class TorcServer implements AutoCloseable {
         if (save && persistence.loading() == null && !hasSaved(inTurn, request.force())) {
             RunningScripts.of(state).ending(false);
             return false;
+        }
+        if (request.now()) {
+            HandOverNotices.of(state).skipDelay();
         }
         Thread.ofPlatform().name("torc-shutdown").start(this::close);
         return true;
@@ -555,7 +553,9 @@ public final class TorcServer implements AutoCloseable {
             awaitEndOf(() -> state.pause().isOn(state.wallMs()));
             state.pause().end(Pause.Reason.FAILOVER);
             Maintenance.of(state).end();
-            awaitLeavingClients();
+            while (HandOverNotices.of(state).delaysShutdown()) {
+                Thread.sleep(PAUSE_CHECK_MS);
+            }
             RunningScripts.of(state).ending(true);
             // Scripts that have written get a last while.
             if (!transport.drain(DRAIN_MS) && !awaitEndOf(RunningScripts.of(state)::isRunning)) {

@@ -10,6 +10,7 @@ import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
+import dev.torc.commands.feature.maintenance.HandOverNotices.Turn;
 import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Errors;
@@ -107,20 +108,22 @@ public final class ControlCommands {
         if (abort && call.count() > 2 || save && noSave) {
             call.reply().error(Errors.SYNTAX);
         } else if (abort) {
-            if (call.server().process().abortShutdown()) {
+            boolean wasDelayed = HandOverNotices.of(call.server()).abortShutdowns();
+            if (call.server().process().abortShutdown() || wasDelayed) {
                 call.reply().ok();
             } else {
                 call.reply().error(ServerErrors.NO_SHUTDOWN);
             }
-        } else if (now || !HandOverNotices.of(call.server()).postponesShutdown(call.client())) {
+        } else {
             shutDown(call, new ShutdownRequest(save, noSave, now, force));
         }
     }
 
     private static void shutDown(Call call, ShutdownRequest request) {
-        if (call.server().process().shutdown(request)) {
+        Turn turn = request.now() ? Turn.GO : HandOverNotices.of(call.server()).turnOfCommand(call.client());
+        if (turn == Turn.GO && call.server().process().shutdown(request)) {
             call.client().closeAfterReply(true);
-        } else {
+        } else if (turn != Turn.WAIT) {
             call.reply().error(ServerErrors.SHUTDOWN_FAILED);
         }
     }
