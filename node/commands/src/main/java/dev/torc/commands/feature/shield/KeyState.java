@@ -14,7 +14,7 @@ package dev.torc.commands.feature.shield;
  * DROPPED                   a miss                                      LOADING
  * LOADING                   an invalidation                             OVERTAKEN
  * DROPPED, any with a value an invalidation                             MISSING
- * LOADING, after NEW        a SET, if a summary was lost                now forced    down to the reserve
+ * LOADING, after NEW        a SET, if too many guesses were forgotten   now forced    down to the reserve
  * OVERTAKEN                 a SET that saves an unpaid stampede         unchanged     +1, for its drop
  * any                       the suspect SETs of one invalidation        DROPPED       -1
  * any                       a SET in an invalidation's window           PROVISIONAL   needs 1, or trust
@@ -79,8 +79,11 @@ final class KeyState {
     /** The bits of a {@link #summary} that hold the length of the chain and the credit. */
     private static final int COUNTS = 0x1FF;
 
+    /** The bit of a {@link #summary} that marks a guess, as opposed to a value that followed an invalidation. */
+    static final int GUESS_BIT = COUNTS + 1;
+
     /** The bit of a {@link #summary} that is left to the caller. */
-    static final int SPARE_BIT = COUNTS + 1;
+    static final int SPARE_BIT = GUESS_BIT << 1;
 
     /** How many invalidations are trusted after a round without any. The limit covers keys whose loaders differ. */
     private static final int TRUSTED = 16;
@@ -147,9 +150,8 @@ final class KeyState {
 
     /** Returns until when a verification is outstanding, with the {@link #COUNTS} in the lowest bits; or 0. */
     long summary(long nowMs) {
-        return hasValue() && nowMs < owedUntilMs
-                ? owedUntilMs & ~(SPARE_BIT | COUNTS) | (long) backoff.length() << CREDIT_BITS | credit
-                : 0;
+        long bits = (isUnverified() ? GUESS_BIT : 0) | (long) backoff.length() << CREDIT_BITS | credit;
+        return hasValue() && nowMs < owedUntilMs ? owedUntilMs & ~(SPARE_BIT | GUESS_BIT | COUNTS) | bits : 0;
     }
 
     // ---- events
@@ -228,6 +230,11 @@ final class KeyState {
         if ((!isForced || suggestsWriter && credit > RESERVE) && doubtEndMs < nowMs) {
             doubtEndMs = endMs;
         }
+    }
+
+    /** Asks for a verification of a forced round's value until a time, because the round hid the key from a writer. */
+    void writeLost(long endMs) {
+        doubtEndMs = credit > RESERVE ? endMs : doubtEndMs;
     }
 
     /** Called when another value replaces a doubtful one. It is doubtful until a time, or not at all for 0. */

@@ -50,8 +50,12 @@ final class PartitionShield implements DeleteListener {
     /** The {@link ShieldedKey#summary} of each forgotten key whose next miss is a verification. */
     private final RecentChanges unverified;
 
-    /** How many summaries were displaced, less the loads that have been taken for their verifications. */
-    private long lostSummaries;
+    /**
+     * The new keys that were loaded without a guess, less the guesses whose summaries were displaced. Those keys return
+     * as new ones, so their verifications could be verified again. While this is negative, new keys therefore get no
+     * guesses. The partition then makes no more guesses than it has ordinary loads, however many keys there are.
+     */
+    private int guessCredit;
 
     /** @param partitions how many the server has, a power of two */
     PartitionShield(Shield shield, int partitions) {
@@ -157,8 +161,9 @@ final class PartitionShield implements DeleteListener {
 
     private void forget(ShieldedKey key, long nowMs) {
         long summary = key.summary(nowMs);
-        if (summary != 0 && unverified.add(key.db, key.hash, summary) > nowMs) {
-            lostSummaries++;
+        long displaced = summary == 0 ? 0 : unverified.add(key.db, key.hash, summary);
+        if (displaced > nowMs) {
+            addGuessCredit((displaced & KeyState.GUESS_BIT) == 0 ? 0 : -1);
             key.rule.count(ActiveRule.Counter.FORGOTTEN_KEYS);
         }
         long openUntilMs = key.loads.openUntilMs(nowMs);
@@ -170,19 +175,35 @@ final class PartitionShield implements DeleteListener {
         }
     }
 
+    private void addGuessCredit(int change) {
+        guessCredit = Math.clamp(guessCredit + change, -2 * keys.length, keys.length);
+    }
+
+    /** Returns whether a key's load may go without verification. Its readers must then load it too, as on Redis. */
+    boolean lacksGuessCredit(ShieldedKey key) {
+        return key.isNew && guessCredit < 0 && key.rule.isAdaptive();
+    }
+
     /**
-     * Called for a load's SET. A key whose summary was displaced returns as a new one, so its verification could be
-     * verified again. Nobody can tell which key that is, so the next new key takes its place. The partition then makes
-     * no more guesses than it has ordinary loads, however many keys there are.
+     * Called for a load's SET.
      *
-     * @param isInherited whether the key has just changed owners, in which case it had no summary here
+     * @param needsVerification whether the value must be verified even without {@link #guessCredit}
      */
-    void chargeLostSummary(ShieldedKey key, boolean isInherited) {
-        if (key.isNew && !isInherited && lostSummaries > 0 && key.rule.isAdaptive()) {
-            lostSummaries--;
+    void countLoad(ShieldedKey key, boolean needsVerification) {
+        if (lacksGuessCredit(key) && !needsVerification) {
             key.state.assumeForced();
         }
+        addGuessCredit(key.isNew ? 1 : 0);
+        key.hasEarnedGuessCredit |= key.isNew;
         key.isNew = false;
+    }
+
+    /** Takes back what a new key's load has earned, because it is verified after all. */
+    void countGuess(ShieldedKey key) {
+        if (key.hasEarnedGuessCredit && !key.state.isForced()) {
+            addGuessCredit(-1);
+            key.hasEarnedGuessCredit = false;
+        }
     }
 
     // ---- loads that are not counted
@@ -354,6 +375,10 @@ final class PartitionShield implements DeleteListener {
     @Override
     public void deletedSlots(int db, int firstSlot, int lastSlot) {
         long nowMs = shield.nowMs();
+        if (lastSlot - firstSlot + 1 == Slots.COUNT) {
+            unverified.clear(); // it cannot tell the databases apart
+            guessCredit = 0;
+        }
         long neededMs = outdate(new Group(db, null, firstSlot, lastSlot), nowMs);
         if (neededMs >= nowMs) {
             shield.outdatedLoads().addSlots(db, firstSlot, lastSlot, neededMs, shield.longestWindowMs());

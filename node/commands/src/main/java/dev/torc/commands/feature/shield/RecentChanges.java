@@ -1,5 +1,7 @@
 package dev.torc.commands.feature.shield;
 
+import java.util.Arrays;
+
 /**
  * When each of a partition's keys last changed, in fixed memory that is allocated with the first change.
  *
@@ -69,6 +71,10 @@ final class RecentChanges {
             }
         }
         return 0;
+    }
+
+    void clear() {
+        Arrays.fill(words, 0);
     }
 
     /** The multiplication fills the upper bits, which are the same for all keys of a partition. */

@@ -31,6 +31,9 @@ final class ShieldedKey {
     /** Whether nothing was known of the key, and no load has ended since. */
     boolean isNew;
 
+    /** Whether its first load counts as one without a guess; see {@link PartitionShield#countLoad}. */
+    boolean hasEarnedGuessCredit;
+
     /** The number of the last invalidation of tags before the open loads began. */
     long invalidation;
 
@@ -44,6 +47,9 @@ final class ShieldedKey {
 
     /** Whether EXISTS began the round. Its readers may all be loading already, so they do not show that waits pay. */
     boolean beganWithProbe;
+
+    /** Whether the last round's loader began with EXISTS, so that the next one's cannot be told from a writer. */
+    private boolean readersProbe;
 
     /** When EXISTS first missed again in such a round, too late to be its loader's; or 0. */
     private long probedMs;
@@ -88,7 +94,7 @@ final class ShieldedKey {
     /** Returns what must outlast this object until the key's verification, or 0. */
     long summary(long nowMs) {
         long summary = state.summary(nowMs);
-        return summary != 0 && beganWithProbe ? summary | KeyState.SPARE_BIT : summary;
+        return summary != 0 && readersProbe ? summary | KeyState.SPARE_BIT : summary;
     }
 
     /** Makes this object stand for another key, of which a {@link #summary} may be left. */
@@ -99,8 +105,10 @@ final class ShieldedKey {
         db = itsDb;
         hash = itsHash;
         isNew = summary == 0;
+        hasEarnedGuessCredit = false;
         missedMs = 0;
-        beganWithProbe = (summary & KeyState.SPARE_BIT) != 0;
+        beganWithProbe = false;
+        readersProbe = (summary & KeyState.SPARE_BIT) != 0;
         loadMs = 0;
         overtakenMs = 0;
         misses = 0;
@@ -115,6 +123,7 @@ final class ShieldedKey {
             invalidation = lastInvalidation;
         }
         foundMissing(false, nowMs);
+        readersProbe = misses == 0 ? beganWithProbe && nowMs - beganMs < OWN_PROBE_MS : readersProbe;
         misses = Math.min(misses + 1, Short.MAX_VALUE);
         readers.missed(client, nowMs - loadedMs <= rule.history.usualMs(), rule, nowMs);
         loads.missed(nowMs + rule.windowMs(), nowMs);
@@ -141,9 +150,9 @@ final class ShieldedKey {
         state.missed(nowMs + rule.history.expectedMs(0), nowMs);
     }
 
-    /** Called when a look-up finds no value. Unless the key's readers begin like that, it may be a writer's. */
+    /** Called when a look-up finds no value. It may be a writer's, unless it begins a load or accompanies a miss. */
     void hiddenFromProbe(long nowMs) {
-        if (!beganWithProbe) {
+        if (!readersProbe && nowMs - missedMs >= OWN_PROBE_MS) {
             hiddenFromWriter(nowMs);
         }
     }
@@ -157,7 +166,7 @@ final class ShieldedKey {
             foundMissing(true, nowMs);
         }
         if (state.isForced() && state.isLoading()) {
-            state.doubt(true, nowMs + rule.windowMs(), nowMs);
+            state.writeLost(nowMs + rule.windowMs());
         }
     }
 
@@ -188,6 +197,7 @@ final class ShieldedKey {
     /** Ends a load whose client has sent its value. */
     void ended(long client, @Nullable Reader sender, boolean isKept, Shield shield, long nowMs) {
         int open = loads.open(nowMs);
+        readersProbe |= state.isLoading() && beganWithProbe && misses == 0;
         if (state.isLoading() && (isKept || !isReloading(nowMs))) {
             learn(sender, shield, nowMs);
         } else if (isMistimed && open == 1 && nowMs - missedMs > loadMs) {

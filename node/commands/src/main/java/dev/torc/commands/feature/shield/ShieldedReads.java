@@ -293,6 +293,7 @@ public final class ShieldedReads {
         if (mayAskAgain
                 && known.readers.isWorthWaiting(0, reads == ProxyReads.AGAIN, rule.history, nowMs)
                 && !shield.isHeldOff(call.db(), key, rule, nowMs)
+                && !shield.lacksGuessCredit(known)
                 && allowsEarlyMiss(call)) {
             known.readers.addAtProxy();
             if (reads == ProxyReads.FIRST) {
@@ -331,6 +332,7 @@ public final class ShieldedReads {
                 && known.readers.isWorthWaiting(client.id(), giveUpMs != 0, known.rule.history, nowMs)
                 && !ReplicaMisses.areOnReplica(call)
                 && !shield.isHeldOff(call.db(), key, known.rule, nowMs)
+                && !shield.lacksGuessCredit(known)
                 && allowsEarlyMiss(call)
                 && client.connection().hasOneRequest();
         if (!waits) {

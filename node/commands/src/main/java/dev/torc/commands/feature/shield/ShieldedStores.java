@@ -123,7 +123,7 @@ public final class ShieldedStores {
         long takenOverMs = shield.takenOverMs(known.db, known.hash);
         boolean isInherited =
                 takenOverMs != 0 && nowMs - takenOverMs <= Math.min(known.rule.windowMs(), ShieldRule.WITHIN_MS);
-        shield.chargeLostSummary(known, isInherited);
+        shield.countLoad(known, isInherited || known.readers.hasAny());
         // Verifying a writer's value could replace it with that of a lagging database replica.
         boolean isWrite = known.rule.isAdaptive() && known.isRoundOver(Reader.idOf(call.client()), nowMs);
         boolean isContested = known.state.hasValue() && differs && !isWrite;
@@ -133,6 +133,7 @@ public final class ShieldedStores {
         if (mayHaveRaced && !ShieldedReads.onlyObserves(call.client()) || isInherited) {
             // EXISTS opens no load, so all SETs of a round that it began look surplus.
             known.state.doubt(isSurplus && !known.beganWithProbe, nowMs + known.rule.windowMs(), nowMs);
+            shield.countGuess(known);
         }
         boolean undoesWrite = isSurplus
                 && known.loads.isDoubted(nowMs)

@@ -272,7 +272,9 @@ class InvariantsTest {
         "set p:1 new xx; 100, exists",
         "exists p:1; 0, get",
         "exists p:1; 1000, get",
-        "ttl p:1; 100, get"
+        "ttl p:1; 100, get",
+        "set p:1 new xx; 1600; B set p:1 newer xx; 600, get",
+        "exists p:1; 1600; B exists p:1; 1600; B exists p:1; 600, get"
     })
     void anUpdateThatMeetsAnExpiredGuessIsVerifiedOnce(String write, String read) {
         loadWhileOthersWait(1, "old");
@@ -280,6 +282,57 @@ class InvariantsTest {
         assertThat(server.run(race)).isEqualTo(MISS);
         assertThat(server.run("B " + write + "; 20; A set p:1 new ex 600; 60000; A get p:1"))
                 .isEqualTo("new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"B exists p:1; 10; A get p:1, nil", "A ttl p:1; A get p:1, v", "A exists p:1, v"})
+    void aProbeIsAWritersUnlessItBeganTheLastLoad(String read, String afterWindow) {
+        String load = read + "; 20; A set p:1 v ex 600; 3000";
+        assertThat(server.run("B del p:1; " + load + "; " + load + "; A get p:1"))
+                .isEqualTo(afterWindow);
+    }
+
+    @Test
+    void aReaderThatPipelinesGetAndTtlIsVerifiedOnce() {
+        String load = "A get p:1; A pttl p:1; 20; A set p:1 v ex 600; 3000";
+        assertThat(server.run("B del p:1; " + load + "; " + load + "; A get p:1"))
+                .isEqualTo("v");
+    }
+
+    /** Few of the earlier keys are guesses, or they are gone. */
+    @ParameterizedTest
+    @CsvSource({"B del K; A get K; A set K v, 3000", "A get K; B get K; B set K a; A set K b, A flushall; 3000"})
+    void keysThatNeverReturnCostNewKeysNoProtection(String load, String afterwards) {
+        for (int i = 0; i < 80_000; i++) {
+            server.run(load.replace("K", "{p}:" + i));
+        }
+        server.run(afterwards);
+        for (int i = 0; i < 20; i++) {
+            assertThat(isWaitedFor("{p}:new" + i)).isTrue();
+            assertThat(server.run("3000; A object encoding {p}:new" + i)).isEqualTo(MISS);
+        }
+    }
+
+    @Test
+    void nobodyWaitsForALoadThatCannotBeVerified() {
+        int waits = 0;
+        for (int i = 0; i < 80_000; i++) {
+            String key = "{p}:" + i;
+            if (i < 79_000) {
+                server.run("A get K; B get K; B set K a; A set K b".replace("K", key));
+            } else if (isWaitedFor(key)) {
+                waits++;
+                assertThat(server.run("3000; A object encoding " + key)).isEqualTo(MISS);
+            }
+        }
+        assertThat(waits).isBetween(100, 900);
+    }
+
+    private boolean isWaitedFor(String key) {
+        server.run("A get " + key);
+        boolean waits = server.connect().send("get " + key).equals(WAITS);
+        server.run("20; A set " + key + " v" + (waits ? "" : "; B set " + key + " v"));
+        return waits;
     }
 
     @ParameterizedTest
@@ -352,7 +405,7 @@ class InvariantsTest {
                 "A set p:1 new; 20; B set p:1 old; 2001",
                 "B keys p:*; 20; A set p:1 old; 2001",
                 "B scan 0; 20; A set p:1 old; 2001",
-                "B exists p:1; 20; A set p:1 old; 2001",
+                "5; B exists p:1; 20; A set p:1 old; 2001",
                 "B set p:1 new xx; 20; A set p:1 old; 2001",
                 "B memcached p:1 replace_p:1_0_0_1 n; 20; A set p:1 old; 2001"
             })
