@@ -8,6 +8,7 @@ import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.feed.DowngradeCheck;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
+import dev.torc.journal.JournalClosedException;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FetchRequest;
 import dev.torc.links.FollowRequest;
@@ -163,10 +164,10 @@ public final class LeavingSlots implements SlotLinks {
         } catch (BeyondLevelException e) {
             server.log()
                     .warn("Slots {} are waiting for their target shard: {}. Upgrade its nodes", slots, e.getMessage());
+        } catch (IOException | JournalClosedException e) {
+            server.log().info("The migration of slots {} stopped: {}", slots, e.getMessage());
         } catch (PositionGoneException e) {
             server.log().warn("The backlog no longer covers the migration of slots {}; restarting it", slots);
-        } catch (IOException e) {
-            server.log().info("The migration of slots {} stopped: {}", slots, e.getMessage());
         } catch (RuntimeException | Error e) {
             server.log().error("The migration of slots {} failed", slots, e);
         } finally {

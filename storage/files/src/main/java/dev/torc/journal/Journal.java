@@ -286,7 +286,7 @@ public final class Journal implements AutoCloseable {
      */
     public synchronized JournalReader reader(long position) throws PositionGoneException {
         if (closed) { // the memory may be freed
-            throw new PositionGoneException(position, Long.MAX_VALUE);
+            throw new JournalClosedException();
         }
         long inMemory = Math.max(ring.oldest(), large.freedBefore());
         boolean gone = position < inMemory && position < segments.oldest();
@@ -305,7 +305,7 @@ public final class Journal implements AutoCloseable {
      */
     public synchronized long endIfOpen() throws PositionGoneException {
         if (closed) {
-            throw new PositionGoneException(0, Long.MAX_VALUE);
+            throw new JournalClosedException();
         }
         return endPosition();
     }

@@ -91,7 +91,7 @@ public final class JournalReader implements Closeable {
 
     private int poll(FrameHandler handler, long limit, boolean mayWait) throws PositionGoneException, IOException {
         if (journal.isClosed()) {
-            throw new PositionGoneException(position, journal.oldestPosition());
+            throw new JournalClosedException();
         }
         int frames = position >= ring.oldest() ? pollRing(handler, limit, mayWait) : NOT_AT_HAND;
         if (frames == NOT_AT_HAND && mayWait) {

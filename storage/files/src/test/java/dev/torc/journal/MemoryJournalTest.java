@@ -178,7 +178,8 @@ class MemoryJournalTest {
             assertThat(reader.wakeWhenMore(() -> woken[0]++)).isTrue();
             f.journal.close();
             assertThat(woken[0]).as("the end wakes too").isEqualTo(2);
-            assertThatThrownBy(() -> JournalFixture.readAll(reader)).isInstanceOf(PositionGoneException.class);
+            assertThatThrownBy(() -> JournalFixture.readAll(reader)).isInstanceOf(JournalClosedException.class);
+            assertThatThrownBy(() -> f.journal.reader(reader.position())).isInstanceOf(JournalClosedException.class);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.Journal;
+import dev.torc.journal.JournalClosedException;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.Outbox;
 import dev.torc.persistence.ReplicationJournal;
@@ -94,11 +95,11 @@ public final class ToolFeeds implements AutoCloseable {
             throw new IllegalStateException("a feed ends only with an exception");
         } catch (ToolSender.Refusal e) {
             return String.valueOf(e.getMessage());
+        } catch (IOException | JournalClosedException e) {
+            return "TRYAGAIN " + e.getMessage();
         } catch (PositionGoneException e) {
             return "TRYAGAIN the journal does not have the feed's next changes any more (expected: a faster reader, or a"
                     + " larger repl-backlog-size)";
-        } catch (IOException e) {
-            return "TRYAGAIN " + e.getMessage();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.torc.commands.call.environment.Replication.Acknowledgement;
 import dev.torc.feed.DowngradeCheck;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
+import dev.torc.journal.JournalClosedException;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.Heartbeat;
@@ -137,12 +138,6 @@ public final class ConnectedReplicas {
                 ReplicaSender sender = new ReplicaSender(replica, this, log.want(), server)) {
             replica.sender = sender;
             sender.run();
-        } catch (PositionGoneException e) {
-            server.log()
-                    .warn(
-                            "Replica {} needs changes that are no longer in the backlog ({}); it must do a full sync",
-                            replica,
-                            e.getMessage());
         } catch (BeyondLevelException e) {
             older.forget(replica.toString());
             String refusal = replica + ": " + e.getMessage();
@@ -150,8 +145,14 @@ public final class ConnectedReplicas {
                 server.log().warn("No link for replica {} (expected: upgrade it, or delete this data)", refusal);
             }
             lastRefusal = refusal;
-        } catch (IOException e) {
+        } catch (IOException | JournalClosedException e) {
             server.log().info("The link to replica {} closed: {}", replica, e.getMessage());
+        } catch (PositionGoneException e) {
+            server.log()
+                    .warn(
+                            "Replica {} needs changes that are no longer in the backlog ({}); it must do a full sync",
+                            replica,
+                            e.getMessage());
         } catch (RuntimeException | Error e) {
             server.log().error("Sending to replica {} failed", replica, e);
         } finally {
