@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,13 +24,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/tutorial.md, on free ports. In their output, … stands for any text, and progress lines on
- * standard error are ignored.
+ * Runs the commands of docs/tutorial.md, on free ports. In their output, … stands for any text, a figure about
+ * compression for any but zero, and progress lines on standard error are ignored.
  */
 @Large
 @Timeout(600)
 class TutorialTest {
     private static final Pattern STEP = Pattern.compile("(?m)^\\$ (?<command>.+)\n(?<output>([^$`].*\n)*)");
+    private static final String FIGURE = "[1-9][\\d.]*( [KM]B)?";
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @TempDir
@@ -55,7 +57,7 @@ class TutorialTest {
 
         for (MatchResult step : steps) {
             String command = step.group("command");
-            String expected = pattern(step.group("output"));
+            String expected = pattern(step.group("output"), command.contains(" compression "));
             Path log = home.resolve(started.size() + ".log");
             if (command.matches("torc (server|cluster try) .*")) {
                 awaitExits(); // these share the first terminal
@@ -63,21 +65,26 @@ class TutorialTest {
                 Awaitility.await(command)
                         .atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(log).content().containsPattern(expected));
+            } else if (command.contains(" INFO compression ")) { // waits for the background compressor
+                Awaitility.await(command).atMost(PATIENCE).untilAsserted(() -> run(command, log, expected));
             } else {
-                int exitCode = start(command, log).waitFor();
-                assertThat(Files.readString(log).replace("\r", "").strip())
-                        .as(command)
-                        .matches(expected);
-                assertThat(exitCode).as(command).isZero();
+                run(command, log, expected);
             }
         }
     }
 
-    private static String pattern(String output) {
-        return Stream.of(output.split("…", -1))
+    private void run(String command, Path log, String expected) throws IOException, InterruptedException {
+        int exitCode = start(command, log).waitFor();
+        assertThat(Files.readString(log).replace("\r", "").strip()).as(command).matches(expected);
+        assertThat(exitCode).as(command).isZero();
+    }
+
+    private static String pattern(String output, boolean figuresVary) {
+        String exact = Stream.of(output.split("…", -1))
                 .map(String::strip)
                 .map(Pattern::quote)
                 .collect(Collectors.joining("(?s:.*)"));
+        return figuresVary ? exact.replaceAll(FIGURE, Matcher.quoteReplacement("\\E" + FIGURE + "\\Q")) : exact;
     }
 
     private Process start(String command, Path log) throws IOException {
