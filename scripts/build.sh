@@ -6,13 +6,20 @@
 work=$home/.torc # logs and the lock of a build
 maven_log=$work/build.log
 locked=
+packaging=
 
 # ---- building --------------------------------------------------------------------------------------------------------
+
+current_commit() {
+    [ ! -e "$home/.git" ] || git -C "$home" describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null
+}
 
 # Whether there is nothing to run, or a source is newer than it. Folders count too: a deleted file touches its folder.
 # One `find` takes 2 ms. Maven would take 4 s to see that there is nothing to do.
 stale() {
     [ -f "$runtime/stamp" ] || return 0
+    # The stamp holds the commit that the jars report. Only a package is worth a build for that alone.
+    [ -z "$packaging" ] || [ "$(cat "$runtime/stamp")" = "$(current_commit)" ] || return 0
     [ -n "$(find "$home/.mvn/maven.config" "$home/pom.xml" "$home"/*/pom.xml "$home"/*/*/pom.xml \
         "$home"/*/src/main "$home"/*/*/src/main -newer "$runtime/stamp" -print -quit)" ]
 }
@@ -121,7 +128,7 @@ exec_maven() {
         *) serial=-XX:+UseSerialGC ;;
     esac
     export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 $serial -Xms512m -XX:ReservedCodeCacheSize=128m}"
-    commit=$([ -e "$home/.git" ] && git -C "$home" describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null)
+    commit=$(current_commit)
     cd "$home" && exec "$maven" -B -ntp -T1C ${commit:+"-Dtorc.commit=$commit"} "$@"
 }
 
@@ -134,7 +141,7 @@ build() {
     lock
     if stale; then
         find_maven
-        : >"$work/stamp"
+        current_commit >"$work/stamp"
         # Maven would leave the jars of earlier versions there.
         rm -rf "$home/app/target/unchecked/lib" "$home/app/target/unchecked/torc-app.jar"
         run_maven "building (a minute or two the first time)" -pl app -am -Dtorc.unchecked -Dmaven.test.skip=true package
@@ -218,6 +225,7 @@ build_command() {
             ;;
         package)
             shift
+            packaging=yes
             . "$home/scripts/package.sh"
             package "$@"
             exit 0

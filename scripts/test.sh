@@ -125,7 +125,7 @@ build_for_tests() {
 
 # Returns when tests can start. The quick ones start during the build, which cannot keep all cores busy by itself.
 start_build() {
-    : >"$work/stamp"
+    current_commit >"$work/stamp"
     : >"$work/build.status"
     all_modules | sed 's|$|/target/test-class-path|' | xargs rm -f
     if [ "$size$modules" = quick ]; then
