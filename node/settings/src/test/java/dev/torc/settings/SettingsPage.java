@@ -48,8 +48,9 @@ final class SettingsPage {
 
             `CONFIG SET` on a node changes only that node, until it restarts or the cluster-wide value is set again.
             `torc cluster status` reports settings that differ within a shard, with a remedy; `--json` lists them in
-            `settingProblems`. `CONFIG REWRITE` never writes cluster-wide values. It fails under `torc up` and the Helm
-            chart, which generate the file.
+            `settingProblems`. `CONFIG REWRITE` never writes cluster-wide values. A node of `torc up` or the Helm chart
+            refuses it, because they generate the file. A [session](differences.md#sessions-behind-a-proxy) on port 6379
+            accepts it.
 
             ### Machines of different sizes
 
