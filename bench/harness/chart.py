@@ -21,8 +21,8 @@ PANELS = [
     Panel("Hit ratio", "real records in 200 MB", "bench/compression --parts full", "hit ratio"),
     Panel("CPU, real records", CPU, "bench/compression --parts full", "CPU µs per request at"),
     Panel("CPU, one server with TLS", CPU, "bench/production", "TLS"),
-    Panel("CPU, three machines", CPU, "bench/production --up", "CPU µs, single, primary's"),
-    Panel("CPU, three machines, pipelined", CPU, "bench/production --up", "CPU µs, pipelines of 16, primary's"),
+    Panel("CPU, three machines", CPU, "bench/production --up", "CPU µs per single request, to the"),
+    Panel("CPU, three machines, pipelined", CPU, "bench/production --up", "CPU µs per request in pipelines of 16, to"),
 ]
 
 

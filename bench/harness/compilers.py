@@ -63,4 +63,4 @@ def warmth(shares):
     """A sentence about the compilers' shares of the figures in a table."""
     most = max(shares)
     verdict = "The code is warm" if most < WARM_SHARE else "The code is not quite warm, so try a longer --warm-up"
-    return f"{verdict}: the JVM's compilers took at most {100 * most:.1f} % of a figure."
+    return f"{verdict}: JIT compilation accounts for at most {100 * most:.1f}% of any CPU time in the table."

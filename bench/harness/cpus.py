@@ -35,9 +35,10 @@ class Split:
         return -(-max(CONNECTIONS_MIN, CONNECTIONS_A_LOOP * self.loops) // len(self.generators))
 
     def describe(self):
+        """Returns two table cells: the server's CPUs and the load generators' CPUs."""
         if self.is_shared:
-            return f"{self.loops}, SHARED with the generators"
-        return f"{self.loops}{' hyper-threads' if self.uses_hyper_threads else ''} + {len(self.generators)}"
+            return str(self.loops), "shared"
+        return f"{self.loops}{' hyper-threads' if self.uses_hyper_threads else ''}", str(len(self.generators))
 
 
 def listed(cpus):

@@ -27,7 +27,7 @@ STATES = {
     "started": "just started",
     "idle": f"after {IDLE_S} s without a client",
     "warm": "after its JIT warm-up",
-    "promoted": "a promoted replica that had followed this load",
+    "promoted": "a promoted replica that had replicated this load",
     "served": "after it had served this load once",
 }
 
@@ -181,13 +181,13 @@ def _prepare(server, state, load, client_core):
 
 
 def summary(results):
-    heads = ["p99 in ms", "median phase", "worst phase", "requests outside stalls"]
-    heads += ["median phase without stalls", "worst phase without stalls", "CPU time"]
+    heads = ["server", "p99 of the median phase, ms", "p99 of the worst phase, ms", "requests outside VM stalls, %"]
+    heads += ["p99 of the median phase without stalls, ms", "p99 of the worst phase without stalls, ms", "CPU time, s"]
     rows = []
     for r in results:
         share = sum(map(len, r.latencies(with_gaps=False))) / sum(map(len, r.phases))
         clear = _median_and_worst(r.p99s(with_gaps=False))
-        rows.append([r.name, *_median_and_worst(r.p99s()), f"{100 * share:.0f} %", *clear, f"{r.cpu_s:.1f} s"])
+        rows.append([r.name, *_median_and_worst(r.p99s()), f"{100 * share:.0f}", *clear, f"{r.cpu_s:.1f}"])
     return table(heads, rows)
 
 

@@ -59,10 +59,12 @@ class Setup:
 
 
 SETUPS = {
-    "plain": Setup("plain"),
-    "replica": Setup("ACL user, AOF, replica", replicated=True),
-    "tls": Setup("TLS", tls=True),
-    "cluster": Setup("all of these, in a cluster", replicated=True, tls=True, clustered=True),
+    "plain": Setup("plain server"),
+    "replica": Setup("ACL user, AOF, replication (primary)", replicated=True),
+    "tls": Setup("TLS only", tls=True),
+    "cluster": Setup(
+        "cluster with ACL user, AOF, replication, TLS (primary)", replicated=True, tls=True, clustered=True
+    ),
 }
 
 

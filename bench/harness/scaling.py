@@ -18,8 +18,11 @@ EVENT_LOOPS_MAX = 1024
 # A generator that is busy for this share of the time holds the server back.
 SATURATED = 0.9
 
-CPUS_LEGEND = "CPUs are the server's + the generators'. With ≥ the generators were the limit, so the server may do more."
-SHARED_LEGEND = "Where CPUs are SHARED, the generators take much of the server's time, so the row shows no speed-up."
+CPU_HEADS = ["server CPUs", "load generator CPUs"]
+LIMIT_LEGEND = "A rate marked ≥ was limited by the load generators, so the server may be faster."
+SHARED_LEGEND = (
+    "Where the load generators share the server's CPUs, they take much of its time, so the row shows no speedup."
+)
 
 
 def rate(measured, split):
@@ -55,15 +58,17 @@ def curve(measured, cores, chosen):
                 for server in servers:
                     play(server, chosen.warm_up_seconds if server.kind.is_torc else 0.1)
                 results = _in_turns(play, servers, chosen)
-                title, cpus = f"{name}, {counted(split.loops, 'loop')}", split.describe()
-                rows[name].append([f"{title}: million per second", cpus, *(rate(each, split) for each in results)])
-                rows[name].append([f"{title}: CPU µs each", cpus, *(f"{each.cpu_us:.2f}" for each in results)])
+                title, cpus = f"{name}, {counted(split.loops, 'event loop')}", split.describe()
+                rates = [rate(each, split) for each in results]
+                rows[name].append([f"{title}: million requests per second", *cpus, *rates])
+                rows[name].append([f"{title}: CPU µs per request", *cpus, *(f"{each.cpu_us:.2f}" for each in results)])
     print(
-        f"Requests for {human(chosen.keys)} keys, "
-        f"P={chosen.pipeline}, {medians(chosen.rounds)}.\nThe peers have as many `io-threads` as Torc has loops.\n"
+        f"Requests for {human(chosen.keys)} keys, P={chosen.pipeline}, {medians(chosen.rounds)}.\n"
+        "The other servers have as many `io-threads` as Torc has event loops.\n"
     )
-    print(table(["", "CPUs", *(kind.name for kind in measured)], [row for each in rows.values() for row in each]))
-    print(f"\n{CPUS_LEGEND}\n{SHARED_LEGEND}\n")
+    shown = [row for each in rows.values() for row in each]
+    print(table(["measurement", *CPU_HEADS, *(kind.name for kind in measured)], shown))
+    print(f"\n{_limit_legend(shown)}{SHARED_LEGEND}\n")
 
 
 def hot(torc, cores, chosen):
@@ -83,17 +88,25 @@ def hot(torc, cores, chosen):
             play(1, chosen.warm_up_seconds)
             own, one = _in_turns(play, (split.loops, 1), chosen)
         cells = [cell for each in (own, one) for cell in (rate(each, split), f"{each.lock_waits_a_request * 100:.1f}")]
-        rows.append([counted(split.loops, "loop"), split.describe(), *cells])
+        rows.append([str(split.loops), *split.describe(), *cells])
         if split.loops == 2:
             held, handover = held_ns(one), handover_ns(split.server)
             ceiling = (
-                f"By the waits of two loops, a GET holds the lock for {held:.0f} ns. Handing it to another core takes "
-                f"{handover:.0f} ns.\nSo the computed ceiling of one key is {1e3 / (held + handover):.1f} million GETs per second.\n"
+                f"The rate of lock waits with two event loops implies that a GET holds the lock for {held:.0f} ns. "
+                f"Passing the lock to\nanother core takes {handover:.0f} ns, "
+                f"so the computed ceiling for one key is {1e3 / (held + handover):.1f} million GETs per second.\n"
             )
-    print(f"Million GETs per second, with one connection for each loop and long pipelines; {medians(chosen.rounds)}.\n")
-    heads = ["", "CPUs", "separate keys", "their lock waits, %", "one shared key", "its lock waits, %"]
-    print(table(heads, rows))
-    print(f"\n{CPUS_LEGEND}\nThese generators need little time, so sharing costs little.\n\n{ceiling}")
+    print(f"GETs in long pipelines, with one connection per event loop; {medians(chosen.rounds)}.\n")
+    units = ("million GETs per second", "lock waits per 100 GETs")
+    heads = [f"{keys}, {unit}" for keys in ("separate keys", "same key") for unit in units]
+    print(table(["event loops", *CPU_HEADS, *heads], rows))
+    sharing = "These load generators need little CPU time, so sharing the server's CPUs costs little."
+    print(f"\n{_limit_legend(rows)}{sharing}\n\n{ceiling}")
+
+
+def _limit_legend(rows):
+    """Returns the line that explains ≥, or nothing if no cell has that mark."""
+    return f"{LIMIT_LEGEND}\n" if any(cell.startswith("≥") for row in rows for cell in row) else ""
 
 
 def _splits(cores):

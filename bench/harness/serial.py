@@ -20,12 +20,12 @@ from .report import say, table
 from .server import ROOT, Server
 
 WRITER, SENDER, LINK, OTHER, IN_TURN, PAUSES = PARTS = (
-    "journal's writer",
-    "sender",
-    "replica's link",
-    "other thread",
-    "in turn",
-    "pauses",
+    "journal writer",
+    "replication sender",
+    "replica link thread",
+    "busiest other thread",
+    "shared counter",
+    "JVM pauses",
 )
 NAMED_THREADS = {"torc-journal": WRITER, "torc-replica-": SENDER, "torc-primary-": LINK}
 LANE = "torc-lane-"
@@ -80,10 +80,10 @@ SETUPS = (
         (
             Load("GET", ("GET", KEY), 400_000),
             Load("INVALIDATE TAG", ("INVALIDATE", "TAG", "tag:__rand_int__"), 400_000, turns=1),
-            Load("a script that makes 20 tables", EVAL, 40_000),
+            Load("script that creates 20 Lua tables", EVAL, 40_000),
         ),
     ),
-    Setup({}, (Load("the same with the heap of 64 cores", EVAL, 40_000),), cores="64"),
+    Setup({}, (Load("script that creates 20 Lua tables, heap sized for 64 cores", EVAL, 40_000),), cores="64"),
     Setup(FULL, (Load("SET into a full cache", ("SET", KEY, VALUE), 200_000, 100_000_000),)),
     Setup(JOURNAL, _writes("journal"), (WRITER,)),
     Setup(JOURNAL | BACKLOG, _writes("journal and replica"), (WRITER, SENDER, LINK)),
@@ -144,12 +144,13 @@ def serial(torc, cores, chosen):
     handover = statistics.median(handovers)
     rows = [_row(load, all_ns, parts | {IN_TURN: load.turns * handover}) for load, all_ns, parts in results]
     print(
-        f"CPU ns of a request, P={PIPELINE}: of the whole server, and of each serial part.\n"
-        "The ceiling is computed from them, in million requests per second.\n"
+        f"Time per request at P={PIPELINE}, for the whole server and for each serial part.\n"
+        "The ceiling is computed from the slowest serial part plus the JVM's pauses.\n"
     )
-    print(table(["", "all", *PARTS, "ceiling"], rows))
-    spread = f"from {min(handovers):.0f} to {max(handovers):.0f}"
-    print(f"\nHanding a cache line to another core takes {handover:.0f} ns ({spread}).\n")
+    times = ["whole server, CPU ns", *(f"{part}, ns" for part in PARTS)]
+    print(table(["request", *times, "ceiling, million requests per second"], rows))
+    spread = f"range: {min(handovers):.0f} to {max(handovers):.0f} ns"
+    print(f"\nTransferring a cache line to another core takes {handover:.0f} ns ({spread}).\n")
 
 
 def _row(load, all_ns, parts_ns):

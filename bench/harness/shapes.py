@@ -83,7 +83,7 @@ def writers(records: Records, sessions: SpringSessions) -> dict[str, Writer]:
     page_kb = sum(map(len, fragments)) * RECORDS_PER_PAGE // len(fragments) >> 10
     return {
         "hashes with a payload field": payload,
-        "Spring Session's hashes": lambda number, _: sessions.write(number),
-        "JSON documents (strings outside Torc)": document,
-        f"pages of about {page_kb} KB": page,
+        "Spring Session hashes": lambda number, _: sessions.write(number),
+        "JSON documents (strings in other servers)": document,
+        f"HTML pages of about {page_kb} KB": page,
     }

@@ -22,8 +22,8 @@ from .server import KINDS, Kind, kinds
 from .tls import Certificate
 
 TITLES = {"valkey": "Valkey with Sentinel", "up": "torc up", "separate": "torc up, separate proxy"}
-ROUTES = ("primary's machine", "another machine")
-MODES = {1: "single", DEPTH: f"pipelines of {DEPTH}"}
+ROUTES = ("to the primary's machine", "through another machine")
+MODES = {1: "single request", DEPTH: f"request in pipelines of {DEPTH}"}
 HAPROXY = Kind("haproxy", "haproxy", {})
 SHORT_ROUNDS = 3
 CYCLE_REQUESTS_MAX = 10_000_000
@@ -268,15 +268,16 @@ def _measure(stack: ExitStack, targets: list[ThreeMachines], size: Size, chosen)
     watches = [Stopwatch(target) for target in targets]
     for depth, mode in MODES.items():
         for route, name in enumerate(ROUTES):
-            record(f"CPU µs, {mode}, {name}", _cpu_us(deployments, size, route, depth))
-    record("JIT compilers' share of that CPU time, %", (100 * watch.read()[1] for watch in watches))
+            record(f"CPU µs per {mode}, {name}", _cpu_us(deployments, size, route, depth))
+    shares = (100 * watch.read()[1] for watch in watches)
+    record("JIT compilers' share of CPU time, single and pipelined requests, %", shares)
     for route, name in enumerate(ROUTES):
         latencies = (loads.blocking_us(loads.target.routes[route]) for loads in deployments)
-        record(f"latency µs, blocking client, {name}", latencies)
+        record(f"median latency in µs, blocking client, {name}", latencies)
     for route, name in enumerate(ROUTES):
         latencies, cpu_times = zip(*(loads.connecting_us(loads.target.routes[route]) for loads in deployments))
-        record(f"latency µs, connection per request, {name}", latencies)
-        record(f"CPU µs, connection per request, {name}", cpu_times)
+        record(f"median latency in µs, new connection per request, {name}", latencies)
+        record(f"CPU µs per request on a new connection, {name}", cpu_times)
     record("idle CPU per machine, % of a core", _idle_percent(targets, size.idle_s))
     record("idle memory per empty machine, MB", empty_mb)
     for loads in deployments:
@@ -303,6 +304,8 @@ def run(chosen) -> None:
         certificate = stack.enter_context(Certificate()) if chosen.tls else None
         say("starting")
         rows = _measure(stack, [ThreeMachines(stack, name, size, certificate) for name in names], size, chosen)
-    method = "one journal cycle each" if size.is_full else f"{medians(SHORT_ROUNDS)} without journal rewrites"
-    print(f"CPU time per request over all processes, {method}; {chosen.rate:,} single requests per second:\n")
+    cycle = "means over a full journal cycle, from one AOF rewrite to the end of the next"
+    method = cycle if size.is_full else f"{medians(SHORT_ROUNDS)} without journal rewrites"
+    print(f"CPU time covers all processes. Single requests arrive at {chosen.rate:,} per second.")
+    print(f"The first four rows are {method}.\n")
     print(table(["three machines with TLS" if chosen.tls else "three machines", *map(TITLES.get, names)], rows))

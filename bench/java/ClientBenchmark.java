@@ -83,7 +83,7 @@ final class ClientBenchmark {
                 "Redisson", this::addRedisson,
                 "Spring", this::addSpring);
         chosen.stream().filter(clients::containsKey).forEach(client -> clients.get(client).accept(uri));
-        System.out.println("| call | client | calls per second | CPU µs per call |\n|---|---|---:|---:|");
+        System.out.println("| call | client | calls per second | client CPU µs per call |\n|---|---|---:|---:|");
         for (Call call : Call.values()) {
             if (chosen.contains(call.toString())) {
                 compare(cases.stream().filter(one -> one.call == call).toList(), roundNanos);

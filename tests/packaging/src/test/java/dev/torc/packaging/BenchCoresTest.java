@@ -23,7 +23,7 @@ class BenchCoresTest {
             from harness.generators import Stretch
             cores = lambda: cpus.usable_cores(Path(sys.argv[1]))
             """;
-    private static final String SPLITS = "for split in cpus.splits(cores()): print(split.describe())";
+    private static final String SPLITS = "for split in cpus.splits(cores()): print(' + '.join(split.describe()))";
 
     @TempDir
     Path root;
@@ -46,7 +46,7 @@ class BenchCoresTest {
                         "16 + 32",
                         "32 + 64",
                         "64 hyper-threads + 64",
-                        "128, SHARED with the generators");
+                        "128 + shared");
     }
 
     @Test
@@ -66,8 +66,7 @@ class BenchCoresTest {
     void aSizeThatIsNoPowerOfTwoIsPlayedHalfAndWhole() throws Exception {
         machine(12, 1, "0-11");
 
-        assertThat(python(SPLITS))
-                .containsExactly("1 + 2", "2 + 4", "4 + 8", "6 + 6", "8 + 4", "12, SHARED with the generators");
+        assertThat(python(SPLITS)).containsExactly("1 + 2", "2 + 4", "4 + 8", "6 + 6", "8 + 4", "12 + shared");
     }
 
     @Test
@@ -96,7 +95,7 @@ class BenchCoresTest {
         write("sys/fs/cgroup/cpu/job/cpu.cfs_quota_us", "100000");
         write("sys/fs/cgroup/cpu/job/cpu.cfs_period_us", "50000");
 
-        assertThat(python(SPLITS)).containsExactly("1 + 1", "2, SHARED with the generators");
+        assertThat(python(SPLITS)).containsExactly("1 + 1", "2 + shared");
     }
 
     @Test
@@ -118,7 +117,11 @@ class BenchCoresTest {
                         print(f"{serial.ceiling(parts | {serial.PAUSES: 50}):.0f}")
                         """))
                 .containsExactly(
-                        "journal's writer: 100", "sender: 70", "other thread: 3", "replica's link: 200", "4000000");
+                        "journal writer: 100",
+                        "replication sender: 70",
+                        "busiest other thread: 3",
+                        "replica link thread: 200",
+                        "4000000");
     }
 
     @Test
