@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 WIDTH, HEIGHT = 290, 150  # of one panel
 COLUMNS = 3
-LABEL_WIDTH, BAR_WIDTH = 120, 100
+LABEL_WIDTH, BAR_WIDTH = 132, 80
 
 
 class Panel(NamedTuple):
@@ -13,17 +13,23 @@ class Panel(NamedTuple):
     unit: str
     command: str
     row: str
+    upper_bound: str = ""  # the name of a bar whose figure is only an upper bound
 
 
 CPU = "µs per request; lower is better"
 PANELS = [
     Panel("Capacity", "real records in 200 MB", "bench/compression --parts full", "values held"),
-    Panel("Hit ratio", "real records in 200 MB", "bench/compression --parts full", "hit ratio"),
+    Panel("Hit ratio", "real records in 200 MB", "bench/compression --parts full", "hit ratio", "Torc, compressed"),
     Panel("CPU, real records", CPU, "bench/compression --parts full", "CPU µs per request at"),
     Panel("CPU, one server with TLS", CPU, "bench/production", "TLS"),
     Panel("CPU, three machines", CPU, "bench/production --up", "CPU µs per single request, to the"),
     Panel("CPU, three machines, pipelined", CPU, "bench/production --up", "CPU µs per request in pipelines of 16, to"),
 ]
+
+
+def label(heading: str) -> str:
+    """Capitalizes a server's name, but not the command `torc up`."""
+    return heading if heading.startswith("torc up") else heading[0].upper() + heading[1:]
 
 
 def results(page: str, panel: Panel) -> list[tuple[str, str]]:
@@ -32,23 +38,25 @@ def results(page: str, panel: Panel) -> list[tuple[str, str]]:
     rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in block.splitlines() if line.startswith("|")]
     for title, *cells in rows:
         if title.startswith(panel.row):
-            return [(name[0].upper() + name[1:], cell.split()[0]) for name, cell in zip(rows[0][1:], cells)]
+            return [(label(name), cell.split()[0]) for name, cell in zip(rows[0][1:], cells)]
     raise LookupError(f"the table of {panel.command} has no row '{panel.row}'")
 
 
 def draw_panel(panel: Panel, bars: list[tuple[str, str]]) -> list[str]:
     values = [float(re.sub("[,%]", "", text)) for _, text in bars]
+    note = "; ≤ is an upper bound" if panel.upper_bound else ""
     shapes = [
         f'<text y="12" font-size="14" font-weight="600">{panel.title}</text>',
-        f'<text y="29" fill="#59636e">{panel.unit}</text>',
+        f'<text y="29" fill="#59636e">{panel.unit}{note}</text>',
     ]
     for number, ((name, text), value) in enumerate(zip(bars, values)):
         y, length = 42 + 22 * number, round(BAR_WIDTH * value / max(values))
-        color = "#0b6bcb" if name.startswith("Torc") else "#9aa4af"
+        color = "#0b6bcb" if name.lower().startswith("torc") else "#9aa4af"
+        mark = "≤ " if name == panel.upper_bound else ""
         shapes += [
             f'<text y="{y + 12}">{name}</text>',
             f'<rect x="{LABEL_WIDTH}" y="{y}" width="{length}" height="16" fill="{color}"/>',
-            f'<text x="{LABEL_WIDTH + length + 5}" y="{y + 12}">{text}</text>',
+            f'<text x="{LABEL_WIDTH + length + 5}" y="{y + 12}">{mark}{text}</text>',
         ]
     return shapes
 
