@@ -17,7 +17,7 @@ abstract class MachineCommand extends TerminalCommand {
                     "the data directory of 'torc up' (default: from its options file, or " + UpDirectory.DEFAULT + ")")
     private Path root = Path.of(UpDirectory.DEFAULT);
 
-    @Option(names = "--yes", description = "do not ask for confirmation")
+    @Option(names = "--yes", description = "do not ask for confirmation; required without a terminal")
     private boolean isConfirmed;
 
     @Override
@@ -34,9 +34,14 @@ abstract class MachineCommand extends TerminalCommand {
 
     abstract void run(UpDirectory directory) throws IOException;
 
+    /** These commands give up data, so a missing terminal, as under ssh or in a pipe, does not count as consent. */
     void confirm(String consequence) throws IOException {
         if (!isConfirmed) {
             terminal.println(consequence);
+            if (!Terminal.isInteractive()) {
+                throw new IOException(
+                        "nothing was changed, because there is no terminal to confirm on. Add --yes to continue");
+            }
             Terminal.confirm();
         }
     }

@@ -232,7 +232,9 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
             return null;
         }
         Holder survivor = clusters().getFirst().getFirst();
-        return "The managers have no majority without " + missing + ". If that loss is permanent, "
+        return "The managers have no majority without " + missing
+                + ". Check those machines first: start them if they are off, and repair the network if they are running."
+                + " Only if they are lost for good, "
                 + (survivor.isPeer
                         ? "rebuild the cluster from the surviving data:" + survivor.advice("recover")
                         : "start 'torc up' on empty machines at those addresses. They take over the data of "

@@ -148,7 +148,10 @@ class MembershipTest {
         Membership c = machine("c", "old");
         Membership d = machine("d", "");
         assertThat(roll(d, c).mayStart()).isFalse();
-        assertThat(roll(d, c).recovery()).isEqualTo(roll(c).recovery()).endsWith("on c:6379: torc cluster recover");
+        assertThat(roll(d, c).recovery())
+                .isEqualTo(roll(c).recovery())
+                .contains("repair the network if they are running")
+                .endsWith("on c:6379: torc cluster recover");
         assertThat(roll(d).recovery()).isNull();
 
         c.refound(peer("c"));

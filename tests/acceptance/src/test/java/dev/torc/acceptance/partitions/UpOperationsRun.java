@@ -312,7 +312,8 @@ final class UpOperationsRun {
     private void replaceTwo(String one, List<String> two) throws Exception {
         String waiting = replace(two).getFirst();
         machines.awaitLine(waiting, "torc cluster recover");
-        assertThat(machines.run(one, "! torc cluster rejoin")).contains("keeps its data");
+        assertThat(machines.run(one, "! torc cluster rejoin --yes")).contains("keeps its data");
+        assertThat(machines.run(one, "! torc cluster recover")).contains("nothing was changed", "--yes");
         operator.follow(waiting, Files.readString(hosts.log(waiting)), one);
         operator.assertServes(one);
         assertDrained(two);

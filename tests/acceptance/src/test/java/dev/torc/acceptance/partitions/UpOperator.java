@@ -112,7 +112,7 @@ final class UpOperator {
             }
             Matcher command = ON_MACHINE.matcher(line);
             if (applies && command.find()) {
-                type(command.group(1), command.group(2));
+                type(command.group(1), command.group(2) + " --yes");
             }
         }
         Matcher decision = CONTINUE.matcher(advice);
