@@ -153,11 +153,17 @@ public final class ProxyServer implements AutoCloseable {
                         new ProxyMetrics(state, loops.values(), budget::used)::text,
                         this::isReady,
                         LOG);
-        if (admin != null) {
-            admin.serveHealth("primary", () -> isReady() && settings.discovery().isBesidePrimary(state.placement()));
-        }
         isolation = new IsolationWatch(users::login, state::placement, this::isolationTimeoutMs, state::isolated);
         isolation.start();
+        if (admin != null) {
+            admin.serveHealth("primary", this::isBesideWorkingPrimary);
+        }
+    }
+
+    /** A proxy that is cut off still takes its own node for the primary, long after another was promoted. */
+    private boolean isBesideWorkingPrimary() {
+        Placement placement = state.placement();
+        return isReady() && settings.discovery().isBesidePrimary(placement) && !isolation.hasFailed(placement);
     }
 
     private long isolationTimeoutMs() {

@@ -71,27 +71,10 @@ class IsolatedProxyTest {
 
     @Test
     void anIsolatedProxySendsItsClientsAwayUntilAPrimaryWorks() throws Exception {
-        ClientSettings clients = TestProxy.settings(64 << 20, Tenants.open(), 0).clients();
         try (FakeServer node = new FakeServer()
                         .answer(words ->
                                 Collections.disjoint(words, List.of("jobs", "news", "torc:answered")) ? OK : "");
-                ProxyServer proxy = TestProxy.start(
-                        new ProxySettings(
-                                "127.0.0.1",
-                                -1,
-                                0,
-                                0,
-                                -1,
-                                2,
-                                64 << 20,
-                                null,
-                                null,
-                                clients,
-                                null,
-                                2_000,
-                                DiscoverySettings.NONE),
-                        listener ->
-                                new RoutedSource(List.of(cluster(node, node)), List.of(), List.of(), null, listener));
+                ProxyServer proxy = start(node, 2_000);
                 TestClient subscriber = new TestClient(proxy.port());
                 TestClient blocked = new TestClient(proxy.port())) {
             subscriber.queue("SUBSCRIBE", "news");
@@ -102,17 +85,55 @@ class IsolatedProxyTest {
                             .filter(words -> words.contains("news") || words.contains("jobs"))
                             .count()
                     == 2);
-            assertThat(health(proxy)).isEqualTo(200);
+            assertThat(health(proxy, "ready")).isEqualTo(200);
 
             node.answer(words -> words.contains("SCAN") ? DOWN : OK);
             await().until(() -> proxy.clients() == 0);
-            assertThat(health(proxy)).isEqualTo(503);
+            assertThat(health(proxy, "ready")).isEqualTo(503);
             assertThat(ping(proxy)).startsWith("-CLUSTERDOWN this proxy");
 
             node.answer(_ -> OK);
-            await().until(() -> health(proxy) == 200);
+            await().until(() -> health(proxy, "ready") == 200);
             assertThat(ping(proxy)).isEqualTo("+PONG ");
         }
+    }
+
+    @Test
+    void aMachineStopsClaimingThePrimaryAsSoonAsItsNodeStopsServing() throws Exception {
+        try (FakeServer node = new FakeServer().answer(_ -> OK);
+                ProxyServer proxy = start(node, 600_000)) {
+            assertThat(health(proxy, "primary")).isEqualTo(200);
+
+            node.answer(words -> words.contains("SCAN") ? DOWN : OK);
+            await().until(() -> health(proxy, "primary") == 503);
+            assertThat(health(proxy, "ready")).isEqualTo(200);
+
+            node.answer(_ -> OK);
+            await().until(() -> health(proxy, "primary") == 200);
+        }
+    }
+
+    /** Starts a proxy on the machine of the only primary. */
+    private static ProxyServer start(FakeServer node, int isolationTimeoutMs) throws IOException {
+        ClientSettings clients = TestProxy.settings(64 << 20, Tenants.open(), 0).clients();
+        DiscoverySettings discovery =
+                new DiscoverySettings(0, DiscoverySettings.DEFAULT_NAME, NodeAddress.parse("127.0.0.1:" + node.port()));
+        return TestProxy.start(
+                new ProxySettings(
+                        "127.0.0.1",
+                        -1,
+                        0,
+                        0,
+                        -1,
+                        2,
+                        64 << 20,
+                        null,
+                        null,
+                        clients,
+                        null,
+                        isolationTimeoutMs,
+                        discovery),
+                listener -> new RoutedSource(List.of(cluster(node, node)), List.of(), List.of(), null, listener));
     }
 
     private static ConditionFactory await() {
@@ -125,8 +146,8 @@ class IsolatedProxyTest {
         }
     }
 
-    private static int health(ProxyServer proxy) throws IOException {
-        URI page = URI.create("http://127.0.0.1:" + proxy.adminPort() + "/health/ready");
+    private static int health(ProxyServer proxy, String check) throws IOException {
+        URI page = URI.create("http://127.0.0.1:" + proxy.adminPort() + "/health/" + check);
         return ((HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY)).getResponseCode();
     }
 }

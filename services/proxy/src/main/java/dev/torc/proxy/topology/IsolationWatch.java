@@ -45,6 +45,9 @@ public final class IsolationWatch implements AutoCloseable {
     /** The connection to the primary that worked last. */
     private @Nullable Link link;
 
+    /** The placement that was probed last, if none of its primaries worked. */
+    private volatile @Nullable Placement failed;
+
     private boolean isFailing;
     private long failingSinceNs;
     private boolean isWorking;
@@ -89,9 +92,11 @@ public final class IsolationWatch implements AutoCloseable {
         if (!isFailing) {
             failingSinceNs = nowNs;
         }
+        Placement probed = placement.get();
         boolean hasFailed = limitMs > 0
-                && placement.get() instanceof ClusterPlacement cluster
+                && probed instanceof ClusterPlacement cluster
                 && !anyWorks(cluster.shards().stream().map(Shard::primary).toList());
+        failed = hasFailed ? probed : null;
         if (!isWorking) {
             workingSinceNs = nowNs;
         }
@@ -108,6 +113,11 @@ public final class IsolationWatch implements AutoCloseable {
                             : "This proxy serves clients again");
             listener.accept(isIsolated);
         }
+    }
+
+    /** Whether the last probe found no working primary in this placement, however briefly. Any thread may call this. */
+    public boolean hasFailed(Placement current) {
+        return current.equals(failed);
     }
 
     private boolean anyWorks(List<NodeAddress> primaries) throws InterruptedException {
