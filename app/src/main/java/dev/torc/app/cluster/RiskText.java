@@ -33,9 +33,10 @@ record RiskText(ClusterReport report) {
     List<String> faults() {
         List<String> paragraphs = new ArrayList<>();
         for (String manager : report.missingManagers()) {
-            paragraphs.add("Manager " + manager
-                    + " does not answer. Start it: without a majority of the managers nobody can write."
-                    + " If it is running, it is frozen or cut off from the others.");
+            paragraphs.add(
+                    "Manager " + manager
+                            + " does not answer. Start it: without a majority of the managers nobody can write."
+                            + " If it is running, it is frozen or cut off from the others. It also exits while its disk is full.");
         }
         for (Finding link : report.findings(Kind.MANAGER_LINK)) {
             paragraphs.add(blocked("Manager ", link, "losing another manager may stop all writes."));

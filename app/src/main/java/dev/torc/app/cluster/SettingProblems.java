@@ -25,11 +25,14 @@ import java.util.stream.Stream;
 
 /**
  * Finds what would make a shard behave differently after a failover: unequal settings, and nodes that are too small.
+ * Also finds a shard whose settings make it refuse writes.
  */
 final class SettingProblems {
     private record Problem(String kind, String shard, String setting, String message, String remedy) {}
 
     private static final ClusterScope SCOPE = new ClusterScope(new Settings("."));
+    private static final String POLICY = "maxmemory-policy";
+    private static final double NEARLY_FULL = 0.98;
 
     private final List<Problem> problems = new ArrayList<>();
     private final List<Finding> smallNodes = new ArrayList<>();
@@ -50,6 +53,9 @@ final class SettingProblems {
                     .mapToLong(NodeSettings::usedBytes)
                     .sum();
             members.forEach(member -> check(shard, member, shardBytes));
+            members.stream()
+                    .filter(each -> each.node().id().equals(shard.primary()))
+                    .forEach(primary -> checkRoom(shard, primary));
             findBottleneck(shard, members);
             names.forEach(name -> compare(shard, members, name));
         }
@@ -104,6 +110,20 @@ final class SettingProblems {
         }
     }
 
+    private void checkRoom(Shard shard, NodeSettings primary) {
+        if ("noeviction".equals(primary.values().get(POLICY))
+                && primary.limitBytes() > 0
+                && primary.usedBytes() >= NEARLY_FULL * (double) primary.limitBytes()) {
+            problems.add(new Problem(
+                    "FULL",
+                    shard.id(),
+                    POLICY,
+                    "memory is full or nearly so. Writes that do not fit get OOM, because " + POLICY
+                            + " is noeviction.",
+                    "Delete keys, turn on compression, or give every node more memory."));
+        }
+    }
+
     /** Names a node that keeps another from using a quarter or more of its capacity. */
     private void findBottleneck(Shard shard, List<NodeSettings> members) {
         long largest =
@@ -151,9 +171,17 @@ final class SettingProblems {
                 name,
                 name + " differs" + (common == null ? "" : " from the cluster-wide " + quoted(common)) + ": " + found
                         + ".",
-                SCOPE.allows(name)
-                        ? "To use one value on all nodes: " + command(name, wanted)
-                        : "Give the nodes one value in " + ClusterScope.OWN_CONFIGURATION + "."));
+                remedy(name, wanted)));
+    }
+
+    private String remedy(String name, String wanted) {
+        if (!SCOPE.allows(name)) {
+            return "Give the nodes one value in " + ClusterScope.OWN_CONFIGURATION + ".";
+        }
+        // Defaults differ between versions, and a command that is run after the upgrade would pin the old one.
+        return nodes.stream().anyMatch(node -> node.clusterWide() == null)
+                ? "Finish the upgrade, and check again: some nodes run an older version of Torc."
+                : "To use one value on all nodes: " + command(name, wanted);
     }
 
     private static String command(String name, String value) {

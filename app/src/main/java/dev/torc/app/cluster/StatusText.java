@@ -109,11 +109,9 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                         : "No better placement is possible: start a node on another machine."));
     }
 
-    /** Returns the time after which a silent node is replaced. */
-    private String replacement(Shard shard) {
+    private Timing timing(Shard shard) {
         Lease lease = report.leases().get(shard.id());
-        Timing timing = lease == null ? Timing.DEFAULT : lease.timing();
-        return ClusterText.duration(timing.replacementNanos());
+        return lease == null ? Timing.DEFAULT : lease.timing();
     }
 
     private boolean othersHaveReplicas() {
@@ -147,11 +145,18 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                         + "          continues with the latest available data. "
                         + (lost == 0
                                 ? "The last second of changes may be lost."
-                                : "At least " + Plural.grouped(lost, "byte") + " of changes are lost."));
+                                : "At least " + Plural.grouped(lost, "byte") + " of changes are lost,"
+                                        + " not counting values over 32 KB or the last second."));
                 lines.add("  torc cluster continue " + shard.id()
                         + " --empty  continues without data. All of it is lost.");
             }
         } else {
+            if (report.state(shard) == ShardState.FAILING_OVER && inSync.isEmpty()) {
+                lines.add("");
+                lines.add(shard.id() + " has no replica in sync. The managers wait up to "
+                        + ClusterText.duration(timing(shard).recoveryNanos())
+                        + " for missing nodes, and then promote a node or ask for your decision.");
+            }
             if (shard.replicas().isEmpty() && shard.weight() > 0 && othersHaveReplicas()) {
                 lines.add("");
                 lines.add(shard.id() + " has no replica, unlike other shards. Start another node to add one.");
@@ -162,7 +167,8 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                     lines.add("");
                     lines.add(shard.id() + ": " + node.address()
                             + (state == NodeState.DOWN
-                                    ? " does not answer. Start it; a spare takes its place after " + replacement(shard)
+                                    ? " does not answer. Start it, or check the network if it is running; a spare takes its place after "
+                                            + ClusterText.duration(timing(shard).replacementNanos())
                                             + ", if there is one."
                                     : " runs, but does not reach the managers."));
                 } else if (state == NodeState.CATCHING_UP && report.state(shard).hasPrimary()) {

@@ -61,9 +61,38 @@ class SettingProblemsTest {
                                 Map.of("save", "60 1"),
                                 0,
                                 0),
-                        new NodeSettings(B, Map.of("save", "", "appendonly", "no", "maxclients", "20"), null, 0, 0)))
-                .contains("config set save '60 1'", "b:6379 runs an older version", "appendonly differs", "redis.conf")
+                        new NodeSettings(
+                                B,
+                                Map.of("save", "", "appendonly", "no", "maxclients", "20"),
+                                Map.of("save", "60 1"),
+                                0,
+                                0)))
+                .contains("config set save '60 1'", "appendonly differs", "redis.conf")
                 .doesNotContain("config set appendonly", "maxclients");
+    }
+
+    @Test
+    void duringAnUpgradeNoRemedyPinsAnOlderDefault() {
+        NodeSettings older = new NodeSettings(A, Map.of("maxmemory", "73400320"), null, 0, 0);
+
+        assertThat(status(older, new NodeSettings(B, Map.of("maxmemory", "422925650"), Map.of(), 0, 0)))
+                .contains("maxmemory differs", "Finish the upgrade")
+                .doesNotContain("config set");
+        assertThat(status(older, new NodeSettings(B, Map.of(), Map.of("save", "60 1"), 0, 0)))
+                .contains("a:6379 runs an older version");
+    }
+
+    @Test
+    void aFullPrimaryIsReportedOnlyIfItEvictsNothing() {
+        assertThat(status(primary("noeviction", 1_000, 990))).contains("shard-1: memory is full", "OOM");
+        assertThat(status(primary("noeviction", 1_000, 900))).isEmpty();
+        assertThat(status(primary("noeviction", 0, 990))).isEmpty();
+        assertThat(status(primary("allkeys-lru", 1_000, 1_000))).isEmpty();
+    }
+
+    private static NodeSettings primary(String policy, long limitBytes, long usedBytes) {
+        return new NodeSettings(
+                A, Map.of("maxmemory-policy", policy, "maxmemory", Long.toString(limitBytes)), Map.of(), 0, usedBytes);
     }
 
     @Test

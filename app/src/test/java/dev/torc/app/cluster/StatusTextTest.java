@@ -232,8 +232,17 @@ class StatusTextTest {
                 .contains("shard-1 NEEDS A DECISION")
                 .contains("10.0.0.1:6379 does not answer. Start it, and the shard recovers automatically.")
                 .contains("torc cluster continue shard-1 ")
-                .contains("At least 1,234 bytes of changes are lost.")
+                .contains("At least 1,234 bytes of changes are lost, not counting values over 32 KB")
                 .contains("torc cluster continue shard-1 --empty");
+    }
+
+    @Test
+    void saysHowLongAShardWithoutAReplicaInSyncWaits() {
+        assertThat(text(report(Shard.State.SERVED, Map.of("b", pulse("b.2", 0, 5_000)))))
+                .contains("failing over", "The managers wait up to 30 seconds for missing nodes");
+        assertThat(text(report(Shard.State.SERVED, Map.of("b", pulse("b.1", 0, 5_000)))))
+                .contains("failing over")
+                .doesNotContain("The managers wait");
     }
 
     @Test

@@ -418,7 +418,7 @@ public final class ClusterObserver implements AutoCloseable {
                     + ". Check the names, or give IP addresses with --managers or TORC_MANAGERS");
         }
         return new IOException("no manager runs at " + settings.servers()
-                + ". Start them (torc manager, or torc cluster try for a whole cluster on this machine),"
+                + ". Start them (torc up, torc manager, or torc cluster try for a whole cluster on this machine),"
                 + " or say where they are: --managers or TORC_MANAGERS");
     }
 

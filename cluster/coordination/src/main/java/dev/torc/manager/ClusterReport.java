@@ -233,7 +233,7 @@ public record ClusterReport(
 
     /**
      * Returns how many bytes of the journal would be lost if a shard continued with its running nodes. 0 means that
-     * they have all known data, and -1 that no node runs.
+     * they have all known data, and -1 that no node runs. A change over 32 KB counts as only 64 bytes.
      */
     public long lostBytes(Shard shard) {
         Pulse longest = shard.members().stream()
