@@ -88,7 +88,7 @@ final class Main {
 
     private static void print(List<Result> results) {
         System.out.println();
-        head("plain cache-aside", "the same, shielded", "Torc's client");
+        head("plain cache-aside", "with the shield", "Torc's client");
         row("page views", results, it -> it.customers().pages());
         row(
                 "database queries per 1,000 page views",
@@ -113,7 +113,7 @@ final class Main {
         row("prices changed", results, OldPrices.Result::changes);
         row("page views", results, OldPrices.Result::pages);
         row("pages with a stale price", results, OldPrices.Result::old);
-        row("of them more than " + OldPrices.LATE.toMillis() + " ms after the commit", results, OldPrices.Result::late);
+        row("stale pages over " + OldPrices.LATE.toMillis() + " ms after the commit", results, OldPrices.Result::late);
         row("oldest price, ms after the commit", results, OldPrices.Result::oldestMs);
         row("stale prices left in the cache after the job", results, OldPrices.Result::left);
     }
