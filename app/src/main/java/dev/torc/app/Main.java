@@ -17,6 +17,7 @@ public final class Main {
     public static void main(String[] args) {
         LogProvider.choose();
         Lifeline.follow();
+        HeapTrimmer.start(HeapTrimmer.INTERVAL);
         System.exit(run(args));
     }
 
