@@ -19,6 +19,7 @@ from ..sandbox import HOSTS, Cluster, create_hosts, sh
 from .ledger import Fault, Ledger
 
 LONG_LIVED = HOSTS[-1]
+MEMORY = "resident memory, MB"
 OUTAGE_S = 30
 SAMPLE_S = 5
 
@@ -113,7 +114,7 @@ class Deployment(Cluster):
         # du still prints the total if a rewrite deletes a file meanwhile.
         disk = subprocess.run(["du", "-sm", self.home / host], capture_output=True, text=True).stdout
         return {
-            "resident memory, MB": memory_mb(pids)[0],
+            MEMORY: memory_mb(pids)[0],
             "file descriptors": sum(len(os.listdir(f"/proc/{pid}/fd")) for pid in pids),
             "threads": sum(len(os.listdir(f"/proc/{pid}/task")) for pid in pids),
             "disk use, MB": int(disk.split()[0]),

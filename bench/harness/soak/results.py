@@ -6,10 +6,11 @@ from collections import Counter, defaultdict
 from pathlib import Path
 
 from ..report import table
-from .deployment import HOSTS, LONG_LIVED
+from .deployment import HOSTS, LONG_LIVED, MEMORY
 from .ledger import Ledger
 
 GROWTH_MAX = 1.15
+MEMORY_GROWTH_MAX = 1.05  # most of it is fixed, so a leak of 1 MB per minute adds only 7% in a third of a run
 JUDGED_AFTER_S = 3600
 COLORS = ("#1f77b4", "#ff7f0e", "#2ca02c")
 LEFT, WIDTH, HEIGHT, GAP = 60, 720, 80, 36
@@ -52,7 +53,8 @@ def _resources(ledger: Ledger) -> str:
         third = max(1, len(values) // 3)
         before, last = max(values[:-third] or values), max(values[-third:])
         rows.append([resource, max(values[:third]), before, last])
-        if last > GROWTH_MAX * before and times[-1] - times[0] > JUDGED_AFTER_S:
+        allowed = MEMORY_GROWTH_MAX if resource == MEMORY else GROWTH_MAX
+        if last > allowed * before and times[-1] - times[0] > JUDGED_AFTER_S:
             ledger.violation(f"{resource} kept growing, from {before} to {last}")
     return table(["peak of the machine that never restarts", "first third", "first two thirds", "last third"], rows)
 
