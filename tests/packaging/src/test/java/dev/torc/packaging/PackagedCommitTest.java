@@ -6,6 +6,7 @@ import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +20,7 @@ class PackagedCommitTest {
     private Path home;
 
     @BeforeEach
-    void copyScripts() throws IOException {
+    void createRepository() throws Exception {
         for (String script : List.of("scripts/build.sh", "torc")) {
             write(script, Files.readString(Commands.ROOT.resolve(script)));
         }
@@ -30,42 +31,49 @@ class PackagedCommitTest {
                 printf '%s\\n' "$@" | sed -n 's/^-Dtorc.commit=//p' >>builds
                 mkdir -p app/target/unchecked/lib && : >app/target/unchecked/torc-app.jar
                 """);
-        write(".git", "");
         write("jdk/release", "JAVA_VERSION=\"25\"\n");
-        write("jdk/bin/git", "#!/bin/sh\necho \"$COMMIT\"\n");
         for (String program : List.of("java", "javac")) {
             write("jdk/bin/" + program, "#!/bin/sh\n");
         }
+        write("README", "first");
+        run("git", "init");
+        run("git", "add", "README");
     }
 
     @Test
     void aPackageIsRebuiltWhenOnlyTheCommitHasChanged() throws Exception {
-        run("package", "0000aaaa-dirty");
-        run("package", "0000bbbb");
-        run("package", "0000bbbb");
+        String first = commit();
+        write("README", "second");
+        run("./torc", "package");
+        String second = commit();
+        run("./torc", "package");
+        run("./torc", "package");
 
-        assertThat(Files.readAllLines(home.resolve("builds"))).containsExactly("0000aaaa-dirty", "0000bbbb");
+        assertThat(Files.readAllLines(home.resolve("builds"))).containsExactly(first + "-dirty", second);
     }
 
     @Test
     void otherCommandsKeepTheirBuild() throws Exception {
-        run("package", "0000aaaa");
-        run("train", "0000bbbb");
+        String first = commit();
+        run("./torc", "package");
+        write("README", "second");
+        commit();
+        run("./torc", "train");
 
-        assertThat(Files.readAllLines(home.resolve("builds"))).containsExactly("0000aaaa");
+        assertThat(Files.readAllLines(home.resolve("builds"))).containsExactly(first);
     }
 
-    private void run(String command, String commit) throws Exception {
-        Commands.run(
-                Map.of(),
-                List.of(
-                        "env",
-                        "-i",
-                        "PATH=" + home + "/jdk/bin:" + System.getenv("PATH"),
-                        "JAVA_HOME=" + home.resolve("jdk"),
-                        "COMMIT=" + commit,
-                        home.resolve("torc").toString(),
-                        command));
+    private String commit() throws Exception {
+        run("git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-am", "test");
+        return run("git", "rev-parse", "--short=8", "HEAD").strip();
+    }
+
+    private String run(String... words) throws Exception {
+        List<String> command = new ArrayList<>(List.of("env", "-i", "-C", home.toString()));
+        command.add("PATH=" + home + "/jdk/bin:" + System.getenv("PATH"));
+        command.add("JAVA_HOME=" + home.resolve("jdk"));
+        command.addAll(List.of(words));
+        return Commands.run(Map.of(), command);
     }
 
     private void write(String name, String text) throws IOException {
