@@ -103,6 +103,7 @@ public final class ProxyServer implements AutoCloseable {
         this.node = node;
         budget = new NetworkMemory.Budget(settings.memoryBytes());
         state = new ProxyState(settings.clients(), this::suspectTopology);
+        state.topologyRefresh(this::refreshTopology);
         state.budgets().memory(settings.memoryBytes());
         topology = source.apply(this::moveTo);
         topology.onHealth(this::healthChanged);
@@ -293,6 +294,10 @@ public final class ProxyServer implements AutoCloseable {
 
     private void suspectTopology() {
         topology.suspect();
+    }
+
+    private void refreshTopology(Runnable then) {
+        topology.refresh(then);
     }
 
     private void moveTo(Placement placement) {

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,19 @@ class AskedNodesTest {
                 return source.first().shards().size() == 1;
             });
         }
+    }
+
+    @Test
+    void aRefreshEndsEvenIfNoNodeAnswersOrTheSourceIsClosed() throws IOException {
+        AtomicInteger refreshed = new AtomicInteger();
+        TopologySource source = TestProxy.asking(serve(() -> "-ERR gone\r\n")).apply(_ -> {});
+        try (source) {
+            source.refresh(refreshed::incrementAndGet);
+            await().until(() -> refreshed.get() == 1);
+            source.refresh(refreshed::incrementAndGet);
+        }
+        source.refresh(refreshed::incrementAndGet);
+        await().until(() -> refreshed.get() == 3);
     }
 
     /** Starts a node that sends these replies on each connection. Returns its port. */

@@ -87,6 +87,9 @@ class Client implements ConnectionHandler {
     /** Whether the nodes were asked for their users after the next command had arrived. */
     private boolean knowsUsers;
 
+    /** Whether the topology was refreshed after the next command had arrived. */
+    private boolean knowsShards;
+
     private final RateLimit rate = new RateLimit(0);
 
     /** The memory of its unfinished requests; null while they have always been small. */
@@ -502,6 +505,24 @@ class Client implements ConnectionHandler {
     /** Makes {@link #knowsUsers} ask again for the next command. */
     void forgetUsers() {
         knowsUsers = false;
+    }
+
+    /**
+     * Whether the current command may rely on the list of shards. If not, the topology is refreshed, and the command
+     * must be repeated. A flush needs this, because no redirect tells it of a shard that it has missed.
+     */
+    boolean knowsShards() {
+        if (knowsShards || !loop.placement().isCluster()) {
+            knowsShards = false;
+            return true;
+        }
+        waitForNode();
+        loop.proxy()
+                .refreshTopology(() -> loop.eventLoop().execute(() -> {
+                    knowsShards = true;
+                    nodeIsReady();
+                }));
+        return false;
     }
 
     /** Repeats the command that was just refused after {@link #nodeIsReady}. */

@@ -235,7 +235,9 @@ final class Dispatcher {
                         : send(client, spec, group, null);
             }
             case ALL ->
-                spec.isAllowBusy() ? splitter.control(client, spec, words) : splitter.toAll(client, spec, words);
+                spec.isAllowBusy()
+                        ? splitter.control(client, spec, words)
+                        : (!spec.isWrite() || client.knowsShards()) && splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
             case SEARCH -> search(client, spec);
             case SCAN -> scans.send(client, words);

@@ -63,6 +63,9 @@ final class MemcachedDispatcher {
             client.waitForPause();
             return false;
         }
+        if (request.verb() == Verb.FLUSH_ALL && !client.knowsShards()) {
+            return false;
+        }
         if (!request.verb().hasKey()) {
             runHere(client);
             return true;

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ public final class ProxyState {
     private volatile boolean isIsolated;
     private volatile @Nullable LocalHosting localNode;
     private volatile Function<Connection, @Nullable NodeAddress> masters = _ -> null;
+    private volatile Consumer<Runnable> topologyRefresh = Runnable::run;
 
     /** @param topologyHint runs when a node behaves as if the topology had changed */
     public ProxyState(ClientSettings settings, Runnable topologyHint) {
@@ -223,6 +225,16 @@ public final class ProxyState {
 
     void suspectTopology() {
         topologyHint.run();
+    }
+
+    /** Sets the source of {@link #refreshTopology}. */
+    public void topologyRefresh(Consumer<Runnable> source) {
+        topologyRefresh = source;
+    }
+
+    /** Runs {@code then}, on any thread, once the event loops have been sent the current topology. */
+    void refreshTopology(Runnable then) {
+        topologyRefresh.accept(then);
     }
 
     /** Counts a new client. Returns false if there are too many. */

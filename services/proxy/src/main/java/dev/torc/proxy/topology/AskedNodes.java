@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,10 @@ public final class AskedNodes implements TopologySource {
     private final Thread thread;
     private Placement placement;
     private final BlockingQueue<Boolean> suspicions = new ArrayBlockingQueue<>(1);
+
+    /** Completes after the next poll that has not begun yet, or when polling ends. */
+    private final AtomicReference<CompletableFuture<?>> nextPoll = new AtomicReference<>(new CompletableFuture<>());
+
     private String lastProblem = "";
     private volatile boolean isKnown;
 
@@ -73,26 +79,41 @@ public final class AskedNodes implements TopologySource {
         suspicions.offer(true);
     }
 
+    @Override
+    public void refresh(Runnable then) {
+        var _ = nextPoll.get().thenRun(then);
+        suspect();
+    }
+
     private void run() {
         try {
             while (!Thread.interrupted()) {
                 suspicions.poll(REGULAR_MS, TimeUnit.MILLISECONDS);
-                Placement now = ask();
-                boolean changed;
-                synchronized (this) {
-                    changed = !now.equals(placement);
-                    placement = now;
-                }
-                if (changed) {
-                    LOG.info(
-                            "The topology has changed: {}",
-                            Plural.of(now.shards().size(), "shard"));
-                    listener.accept(now);
+                CompletableFuture<?> polled = nextPoll.getAndSet(new CompletableFuture<>());
+                try {
+                    poll();
+                } finally {
+                    polled.complete(null);
                 }
                 Thread.sleep(PAUSE_MS);
             }
         } catch (InterruptedException e) {
             LOG.debug("The topology is not followed any more");
+        } finally {
+            nextPoll.get().complete(null);
+        }
+    }
+
+    private void poll() {
+        Placement now = ask();
+        boolean changed;
+        synchronized (this) {
+            changed = !now.equals(placement);
+            placement = now;
+        }
+        if (changed) {
+            LOG.info("The topology has changed: {}", Plural.of(now.shards().size(), "shard"));
+            listener.accept(now);
         }
     }
 

@@ -104,6 +104,11 @@ public final class RegionChoice implements TopologySource {
     }
 
     @Override
+    public void refresh(Runnable then) {
+        sources.get(used).refresh(then);
+    }
+
+    @Override
     public Placement first() {
         return placement(used);
     }

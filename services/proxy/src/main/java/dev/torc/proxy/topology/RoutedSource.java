@@ -53,6 +53,15 @@ public final class RoutedSource implements TopologySource {
     }
 
     @Override
+    public void refresh(Runnable then) {
+        if (cluster == null) {
+            then.run();
+        } else {
+            cluster.refresh(then);
+        }
+    }
+
+    @Override
     public Placement first() {
         return joined(cluster == null ? null : cluster.first());
     }

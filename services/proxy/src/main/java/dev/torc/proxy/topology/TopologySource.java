@@ -7,6 +7,14 @@ public interface TopologySource extends AutoCloseable {
     /** Reports a sign that the topology has changed. It is then asked for soon. Cheap; any thread may call it. */
     void suspect();
 
+    /**
+     * Runs {@code then}, on any thread, once a source that polls has polled again and passed on any change. It also
+     * runs if that poll fails, or the source is closed.
+     */
+    default void refresh(Runnable then) {
+        then.run();
+    }
+
     /** Returns the first placement. Waits a short time for it. */
     Placement first();
 

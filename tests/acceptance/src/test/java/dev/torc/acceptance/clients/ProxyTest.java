@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that know no cluster, in front of one of Torc's. */
 @Large
@@ -42,6 +44,10 @@ class ProxyTest {
     @BeforeAll
     static void start() throws IOException {
         nodes = new ThreeNodes();
+        proxy = startProxy();
+    }
+
+    private static ProxyServer startProxy() throws IOException {
         List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", nodes.port(0)));
         ClientSettings clients = new ClientSettings(
                 Tenants.open(),
@@ -54,7 +60,7 @@ class ProxyTest {
                 1_900_000,
                 RedisVersion.TEXT,
                 new LinkSettings(null, null, false, 30_000, 60_000));
-        proxy = new ProxyServer(
+        return new ProxyServer(
                 "test",
                 new ProxySettings("127.0.0.1", -1, 0, -1, 0, 2, 64 << 20, null, null, clients),
                 listener -> new AskedNodes(seeds, new NodeLogin(null, null, null), listener));
@@ -68,11 +74,12 @@ class ProxyTest {
 
     /** Speaks memcached's text protocol. */
     private static final class MemcachedPeer implements AutoCloseable {
-        private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.memcachedPort());
-        private final BufferedReader in =
-                new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+        private final Socket socket;
+        private final BufferedReader in;
 
-        MemcachedPeer() throws IOException {
+        MemcachedPeer(ProxyServer server) throws IOException {
+            socket = new Socket(InetAddress.getLoopbackAddress(), server.memcachedPort());
+            in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
             socket.setSoTimeout(60_000);
         }
 
@@ -98,7 +105,7 @@ class ProxyTest {
 
     @Test
     void memcachedClientsReachAllShards() throws IOException {
-        try (MemcachedPeer peer = new MemcachedPeer()) {
+        try (MemcachedPeer peer = new MemcachedPeer(proxy)) {
             for (int i = 0; i < 50; i++) {
                 assertThat(peer.ask("set memcached" + i + " 7 0 2\r\n" + (10 + i) + "\r\n"))
                         .containsExactly("STORED");
@@ -125,6 +132,29 @@ class ProxyTest {
                     .containsExactly("SERVER_ERROR object too large for cache", "END");
             assertThat(peer.ask("version\r\nverbosity 1\r\n")).containsExactly("VERSION 1.6.18", "OK");
             assertThat(peer.ask("flush_all\r\nget memcached5\r\n")).containsExactly("OK", "END");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSHALL", "FLUSHDB", "flush_all"})
+    void aFlushReachesAShardThatHasJustReceivedItsFirstSlots(String flush) throws IOException {
+        nodes.giveAllSlotsTo(1);
+        try (ProxyServer outdated = startProxy();
+                RespConnection newShard = new RespConnection("127.0.0.1", nodes.port(0));
+                RespConnection client = new RespConnection("127.0.0.1", outdated.port());
+                MemcachedPeer peer = new MemcachedPeer(outdated)) {
+            nodes.primaries(0, 1);
+            newShard.expect("SET", "b", "stale");
+
+            if (flush.equals("flush_all")) {
+                assertThat(peer.ask("flush_all\r\n")).containsExactly("OK");
+            } else {
+                assertThat(client.expect(flush).text()).isEqualTo("OK");
+            }
+
+            assertThat(nodes.keys(0)).isZero();
+        } finally {
+            nodes.primaries(0, 1);
         }
     }
 
