@@ -44,7 +44,7 @@ final class JournalBase {
     void loaded(JournalDirectory directory, JournalCheck check) throws IOException {
         bytes = directory.storage().size(JournalDirectory.baseName(check.startPosition()));
         writtenBefore = check.startPosition() - check.endPosition();
-        bytesAfterRewrite = journalBytes();
+        bytesAfterRewrite = bytes; // with the journal included, each restart would put off the next rewrite
     }
 
     /**
@@ -158,7 +158,7 @@ final class JournalBase {
                 : bytes + Math.max(0, current.bytesWritten() - writtenBefore);
     }
 
-    /** Returns {@link #journalBytes} as it was after the last rewrite. */
+    /** Returns {@link #journalBytes} as it was after the last rewrite, or the size of the base that was loaded. */
     long bytesAfterRewrite() {
         return bytesAfterRewrite;
     }

@@ -73,4 +73,20 @@ class RewriteTest extends PersistenceFixture {
             assertThat(Long.parseLong(client.info("aof_current_size"))).isLessThan(400_000);
         }
     }
+
+    @Test
+    void growthBeforeARestartCountsTowardTheNextRewrite() throws IOException {
+        try (RunningServer server = start(JOURNAL);
+                TestClient client = server.connect()) {
+            for (int i = 0; i < 400; i++) {
+                client.ask("set key " + "x".repeat(1000));
+            }
+        }
+        try (RunningServer server = start(JOURNAL, "auto-aof-rewrite-min-size 100kb");
+                TestClient client = server.connect()) {
+            awaitInfo(client, "aof_rewrites", "1");
+            awaitInfo(client, "aof_rewrite_in_progress", "0");
+            assertThat(Long.parseLong(client.info("aof_current_size"))).isLessThan(100_000);
+        }
+    }
 }
