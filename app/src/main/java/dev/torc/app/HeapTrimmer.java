@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Keeps the Java heap close to its live size. The serial and parallel collectors grow the old generation to its limit
+ * Keeps a small Java heap from creeping up. The serial and parallel collectors grow the old generation to its limit
  * before they collect it, so the remains of closed connections and finished tasks would take hundreds of megabytes
  * within hours.
  */
@@ -17,7 +17,10 @@ final class HeapTrimmer {
 
     private static final long MIN_GROWTH_BYTES = 16 << 20;
 
-    /** The other collectors reclaim old objects without being asked. */
+    /** A larger old generation may be mostly live. Its pause could then approach the node timeout, and free little. */
+    private static final long MAX_USED_BYTES = 128 << 20;
+
+    /** Those of the collectors that the launcher chooses. The others have heuristics of their own. */
     private static final Set<String> OLD_GENERATIONS = Set.of("Tenured Gen", "PS Old Gen");
 
     private HeapTrimmer() {}
@@ -40,7 +43,8 @@ final class HeapTrimmer {
 
     private static void trim(MemoryPoolMXBean oldGeneration) {
         long liveBytes = oldGeneration.getCollectionUsage().getUsed();
-        if (oldGeneration.getUsage().getUsed() - liveBytes > Math.max(MIN_GROWTH_BYTES, liveBytes / 2)) {
+        long usedBytes = oldGeneration.getUsage().getUsed();
+        if (usedBytes <= MAX_USED_BYTES && usedBytes - liveBytes > Math.max(MIN_GROWTH_BYTES, liveBytes / 2)) {
             System.gc();
         }
     }

@@ -45,6 +45,24 @@ class HeapTrimmerTest {
         }
     }
 
+    /** Keeps 160 MB. */
+    static final class LargeHeap {
+        private static final List<List<byte[]>> KEPT = new ArrayList<>();
+
+        static void main() throws InterruptedException {
+            ManagementFactory.getMemoryPoolMXBeans();
+            KEPT.add(promote(160));
+            HeapTrimmer.start(INTERVAL);
+            Thread.sleep(INTERVAL.multipliedBy(50));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Serial", "Parallel"})
+    void aLargeHeapIsNotPaused(String collector) throws Exception {
+        assertThat(run(LargeHeap.class, collector)).doesNotContain(FULL_COLLECTION);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Serial", "Parallel"})
     void oldGarbageIsReclaimedFarBelowTheHeapsLimit(String collector) throws Exception {
