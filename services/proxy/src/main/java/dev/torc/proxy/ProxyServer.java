@@ -296,7 +296,7 @@ public final class ProxyServer implements AutoCloseable {
         topology.suspect();
     }
 
-    private void refreshTopology(Runnable then) {
+    private void refreshTopology(Consumer<Boolean> then) {
         topology.refresh(then);
     }
 

@@ -11,7 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -39,16 +39,19 @@ class AskedNodesTest {
     }
 
     @Test
-    void aRefreshEndsEvenIfNoNodeAnswersOrTheSourceIsClosed() throws IOException {
-        AtomicInteger refreshed = new AtomicInteger();
-        TopologySource source = TestProxy.asking(serve(() -> "-ERR gone\r\n")).apply(_ -> {});
+    void aRefreshFailsIfNoNodeAnswersOrTheSourceIsClosed() throws IOException {
+        List<Boolean> results = new CopyOnWriteArrayList<>();
+        AtomicReference<String> reply = new AtomicReference<>("-ERR gone\r\n");
+        TopologySource source = TestProxy.asking(serve(reply::get)).apply(_ -> {});
         try (source) {
-            source.refresh(refreshed::incrementAndGet);
-            await().until(() -> refreshed.get() == 1);
-            source.refresh(refreshed::incrementAndGet);
+            source.refresh(results::add);
+            await().until(() -> results.size() == 1);
+            reply.set("-ERR This instance has cluster support disabled\r\n");
+            source.refresh(results::add);
+            await().until(() -> results.size() == 2);
         }
-        source.refresh(refreshed::incrementAndGet);
-        await().until(() -> refreshed.get() == 3);
+        source.refresh(results::add);
+        await().untilAsserted(() -> assertThat(results).containsExactly(false, true, false));
     }
 
     /** Starts a node that sends these replies on each connection. Returns its port. */

@@ -87,8 +87,7 @@ class Client implements ConnectionHandler {
     /** Whether the nodes were asked for their users after the next command had arrived. */
     private boolean knowsUsers;
 
-    /** Whether the topology was refreshed after the next command had arrived. */
-    private boolean knowsShards;
+    private @Nullable ShardCheck shardCheck;
 
     private final RateLimit rate = new RateLimit(0);
 
@@ -507,22 +506,12 @@ class Client implements ConnectionHandler {
         knowsUsers = false;
     }
 
-    /**
-     * Whether the current command may rely on the list of shards. If not, the topology is refreshed, and the command
-     * must be repeated. A flush needs this, because no redirect tells it of a shard that it has missed.
-     */
-    boolean knowsShards() {
-        if (knowsShards || !loop.placement().isCluster()) {
-            knowsShards = false;
-            return true;
+    /** Checks the list of shards for the current command. */
+    ShardCheck.Result checkShards() {
+        if (shardCheck == null) {
+            shardCheck = new ShardCheck(loop, this);
         }
-        waitForNode();
-        loop.proxy()
-                .refreshTopology(() -> loop.eventLoop().execute(() -> {
-                    knowsShards = true;
-                    nodeIsReady();
-                }));
-        return false;
+        return shardCheck.result();
     }
 
     /** Repeats the command that was just refused after {@link #nodeIsReady}. */

@@ -234,10 +234,7 @@ final class Dispatcher {
                         ? splitter.split(client, spec, words, keys)
                         : send(client, spec, group, null);
             }
-            case ALL ->
-                spec.isAllowBusy()
-                        ? splitter.control(client, spec, words)
-                        : (!spec.isWrite() || client.knowsShards()) && splitter.toAll(client, spec, words);
+            case ALL -> toAll(client, spec);
             case READERS -> splitter.toReaders(client, spec, words);
             case SEARCH -> search(client, spec);
             case SCAN -> scans.send(client, words);
@@ -254,6 +251,17 @@ final class Dispatcher {
                         + "' is not served by the proxy; send it directly to a node"
                         + (spec.fullName().equals("config|set") ? ", or use 'torc cluster config set' for all" : ""));
             }
+        };
+    }
+
+    private boolean toAll(Client client, CommandSpec spec) {
+        if (spec.isAllowBusy()) {
+            return splitter.control(client, spec, words);
+        }
+        return switch (spec.isWrite() ? client.checkShards() : ShardCheck.Result.CONFIRMED) {
+            case PENDING -> false;
+            case CONFIRMED -> splitter.toAll(client, spec, words);
+            case FAILED -> client.refuse("ERR " + ShardCheck.FAILURE);
         };
     }
 

@@ -63,8 +63,8 @@ final class MemcachedDispatcher {
             client.waitForPause();
             return false;
         }
-        if (request.verb() == Verb.FLUSH_ALL && !client.knowsShards()) {
-            return false;
+        if (request.verb() == Verb.FLUSH_ALL) {
+            return flush(client);
         }
         if (!request.verb().hasKey()) {
             runHere(client);
@@ -129,18 +129,23 @@ final class MemcachedDispatcher {
                         "STAT pid " + ProcessHandle.current().pid() + "\r\nSTAT uptime "
                                 + loop.proxy().uptimeSeconds() + "\r\nSTAT version " + VERSION
                                 + "\r\nSTAT curr_connections " + loop.proxy().clients() + "\r\nEND");
-            case FLUSH_ALL -> flush(client);
             default -> say(client, "ERROR");
         }
     }
 
-    private void flush(MemcachedClient client) {
+    private boolean flush(MemcachedClient client) {
         if (request.exptime() > 0 && !hasMemcachedServers()
                 || loop.placement().shards().isEmpty()) {
             say(client, "SERVER_ERROR flush_all with a delay is not served by the proxy");
-        } else {
-            translator.sendFlush(loop.placement(), client);
+            return true;
         }
+        ShardCheck.Result shards = client.checkShards();
+        if (shards == ShardCheck.Result.CONFIRMED) {
+            translator.sendFlush(loop.placement(), client);
+        } else if (shards == ShardCheck.Result.FAILED) {
+            say(client, "SERVER_ERROR " + ShardCheck.FAILURE);
+        }
+        return shards != ShardCheck.Result.PENDING;
     }
 
     /** Logs a client in as memcached does: the value of the first "set" has user and password. */

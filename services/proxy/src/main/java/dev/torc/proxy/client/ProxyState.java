@@ -58,7 +58,7 @@ public final class ProxyState {
     private volatile boolean isIsolated;
     private volatile @Nullable LocalHosting localNode;
     private volatile Function<Connection, @Nullable NodeAddress> masters = _ -> null;
-    private volatile Consumer<Runnable> topologyRefresh = Runnable::run;
+    private volatile Consumer<Consumer<Boolean>> topologyRefresh = then -> then.accept(true);
 
     /** @param topologyHint runs when a node behaves as if the topology had changed */
     public ProxyState(ClientSettings settings, Runnable topologyHint) {
@@ -228,12 +228,12 @@ public final class ProxyState {
     }
 
     /** Sets the source of {@link #refreshTopology}. */
-    public void topologyRefresh(Consumer<Runnable> source) {
+    public void topologyRefresh(Consumer<Consumer<Boolean>> source) {
         topologyRefresh = source;
     }
 
-    /** Runs {@code then}, on any thread, once the event loops have been sent the current topology. */
-    void refreshTopology(Runnable then) {
+    /** Tells {@code then}, on any thread, whether the event loops have been sent the current topology. */
+    void refreshTopology(Consumer<Boolean> then) {
         topologyRefresh.accept(then);
     }
 

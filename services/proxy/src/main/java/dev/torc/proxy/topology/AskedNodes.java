@@ -21,8 +21,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +39,9 @@ public final class AskedNodes implements TopologySource {
     /** Shortest pause between two questions. During a failover every client requests one. */
     private static final long PAUSE_MS = 50;
 
+    /** The same while a client waits for a {@link #refresh}. Each poll opens new connections. */
+    private static final long REFRESH_PAUSE_MS = 10;
+
     /** Most nodes that are asked at a time, and number of answers that suffice. */
     private static final int ASKED_MAX = 8;
 
@@ -50,9 +53,10 @@ public final class AskedNodes implements TopologySource {
     private final Thread thread;
     private Placement placement;
     private final BlockingQueue<Boolean> suspicions = new ArrayBlockingQueue<>(1);
+    private final Semaphore refreshes = new Semaphore(0);
 
     /** Completes after the next poll that has not begun yet, or when polling ends. */
-    private final AtomicReference<CompletableFuture<?>> nextPoll = new AtomicReference<>(new CompletableFuture<>());
+    private volatile CompletableFuture<Boolean> nextPoll = new CompletableFuture<>();
 
     private String lastProblem = "";
     private volatile boolean isKnown;
@@ -80,8 +84,9 @@ public final class AskedNodes implements TopologySource {
     }
 
     @Override
-    public void refresh(Runnable then) {
-        var _ = nextPoll.get().thenRun(then);
+    public void refresh(Consumer<Boolean> then) {
+        var _ = nextPoll.thenAccept(then);
+        refreshes.release();
         suspect();
     }
 
@@ -89,18 +94,23 @@ public final class AskedNodes implements TopologySource {
         try {
             while (!Thread.interrupted()) {
                 suspicions.poll(REGULAR_MS, TimeUnit.MILLISECONDS);
-                CompletableFuture<?> polled = nextPoll.getAndSet(new CompletableFuture<>());
+                refreshes.drainPermits();
+                CompletableFuture<Boolean> polled = nextPoll;
+                nextPoll = new CompletableFuture<>();
                 try {
                     poll();
+                    polled.complete(
+                            lastProblem.isEmpty() && !Thread.currentThread().isInterrupted());
                 } finally {
-                    polled.complete(null);
+                    polled.complete(false);
                 }
-                Thread.sleep(PAUSE_MS);
+                Thread.sleep(REFRESH_PAUSE_MS);
+                var _ = refreshes.tryAcquire(PAUSE_MS - REFRESH_PAUSE_MS, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             LOG.debug("The topology is not followed any more");
         } finally {
-            nextPoll.get().complete(null);
+            nextPoll.complete(false);
         }
     }
 

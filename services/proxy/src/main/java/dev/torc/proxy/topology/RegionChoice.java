@@ -104,7 +104,7 @@ public final class RegionChoice implements TopologySource {
     }
 
     @Override
-    public void refresh(Runnable then) {
+    public void refresh(Consumer<Boolean> then) {
         sources.get(used).refresh(then);
     }
 

@@ -53,9 +53,9 @@ public final class RoutedSource implements TopologySource {
     }
 
     @Override
-    public void refresh(Runnable then) {
+    public void refresh(Consumer<Boolean> then) {
         if (cluster == null) {
-            then.run();
+            then.accept(true);
         } else {
             cluster.refresh(then);
         }

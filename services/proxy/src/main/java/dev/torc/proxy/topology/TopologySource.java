@@ -1,6 +1,7 @@
 package dev.torc.proxy.topology;
 
 import dev.torc.topology.SharedSettings;
+import java.util.function.Consumer;
 
 /** Follows a topology with threads of its own, and passes on each new {@link Placement}. */
 public interface TopologySource extends AutoCloseable {
@@ -8,11 +9,12 @@ public interface TopologySource extends AutoCloseable {
     void suspect();
 
     /**
-     * Runs {@code then}, on any thread, once a source that polls has polled again and passed on any change. It also
-     * runs if that poll fails, or the source is closed.
+     * Makes a source that polls do so now, and pass on any change.
+     *
+     * @param then is told, on any thread, whether a node has answered
      */
-    default void refresh(Runnable then) {
-        then.run();
+    default void refresh(Consumer<Boolean> then) {
+        then.accept(true);
     }
 
     /** Returns the first placement. Waits a short time for it. */

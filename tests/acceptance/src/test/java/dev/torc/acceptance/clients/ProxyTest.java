@@ -44,16 +44,16 @@ class ProxyTest {
     @BeforeAll
     static void start() throws IOException {
         nodes = new ThreeNodes();
-        proxy = startProxy();
+        proxy = startProxy(60_000);
     }
 
-    private static ProxyServer startProxy() throws IOException {
+    private static ProxyServer startProxy(int patienceMs) throws IOException {
         List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", nodes.port(0)));
         ClientSettings clients = new ClientSettings(
                 Tenants.open(),
                 100,
                 0,
-                60_000,
+                patienceMs,
                 -1,
                 0,
                 false,
@@ -139,7 +139,7 @@ class ProxyTest {
     @ValueSource(strings = {"FLUSHALL", "FLUSHDB", "flush_all"})
     void aFlushReachesAShardThatHasJustReceivedItsFirstSlots(String flush) throws IOException {
         nodes.giveAllSlotsTo(1);
-        try (ProxyServer outdated = startProxy();
+        try (ProxyServer outdated = startProxy(60_000);
                 RespConnection newShard = new RespConnection("127.0.0.1", nodes.port(0));
                 RespConnection client = new RespConnection("127.0.0.1", outdated.port());
                 MemcachedPeer peer = new MemcachedPeer(outdated)) {
@@ -155,6 +155,29 @@ class ProxyTest {
             assertThat(nodes.keys(0)).isZero();
         } finally {
             nodes.primaries(0, 1);
+        }
+    }
+
+    @Test
+    void aFlushIsRefusedWhileNoNodeTellsTheShards() throws IOException {
+        try (ProxyServer impatient = startProxy(300);
+                RespConnection client = new RespConnection("127.0.0.1", impatient.port());
+                MemcachedPeer peer = new MemcachedPeer(impatient)) {
+            client.expect("SET", "kept", "1");
+            permit("-cluster|slots");
+            try {
+                assertThat(client.call("FLUSHALL").text()).startsWith("ERR not executed: no node tells");
+                assertThat(peer.ask("flush_all\r\n").getFirst()).startsWith("SERVER_ERROR not executed: no node tells");
+                assertThat(client.expect("GET", "kept").text()).isEqualTo("1");
+            } finally {
+                permit("+@all");
+            }
+        }
+    }
+
+    private static void permit(String rule) throws IOException {
+        try (RespConnection node = new RespConnection("127.0.0.1", nodes.port(0))) {
+            node.expect("ACL", "SETUSER", "default", rule);
         }
     }
 

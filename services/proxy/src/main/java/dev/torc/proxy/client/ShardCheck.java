@@ -1,0 +1,57 @@
+package dev.torc.proxy.client;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Holds a client's write to all shards until the topology has been refreshed. Other commands learn of a new shard from
+ * a redirect, but a flush would skip it and still reply OK.
+ */
+final class ShardCheck {
+    static final String FAILURE = "not executed: no node tells the proxy the current shards; see the proxy's log";
+
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    enum Result {
+        /** The client waits, and the command must be repeated. */
+        PENDING,
+        CONFIRMED,
+        FAILED
+    }
+
+    private final ClientLoop loop;
+    private final Client client;
+    private Result result = Result.PENDING;
+
+    ShardCheck(ClientLoop loop, Client client) {
+        this.loop = loop;
+        this.client = client;
+    }
+
+    /** Begins a check, or returns the result of the one that has ended. */
+    Result result() {
+        Result known = result;
+        result = Result.PENDING;
+        if (known != Result.PENDING) {
+            return known;
+        }
+        if (!loop.placement().isCluster()) {
+            return Result.CONFIRMED;
+        }
+        client.waitForNode();
+        refresh(loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(loop.settings().patienceMs()));
+        return Result.PENDING;
+    }
+
+    private void refresh(long deadlineNs) {
+        loop.proxy().refreshTopology(isCurrent -> loop.eventLoop().execute(() -> refreshed(isCurrent, deadlineNs)));
+    }
+
+    private void refreshed(boolean isCurrent, long deadlineNs) {
+        if (!isCurrent && loop.nowNs() - deadlineNs < 0) {
+            loop.later(RETRY_NS, () -> refresh(deadlineNs));
+        } else {
+            result = isCurrent ? Result.CONFIRMED : Result.FAILED;
+            client.nodeIsReady();
+        }
+    }
+}
