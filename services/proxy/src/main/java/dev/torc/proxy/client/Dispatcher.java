@@ -141,6 +141,16 @@ final class Dispatcher {
             client.waitForPause();
             return false;
         }
+        if (route == Route.ALL && spec.isWrite()) {
+            ShardCheck.Result shards = client.checkShards();
+            if (shards == ShardCheck.Result.PENDING) {
+                return false;
+            }
+            if (shards == ShardCheck.Result.FAILED) {
+                client.transaction().refused();
+                return client.refuse("ERR " + ShardCheck.FAILURE);
+            }
+        }
         if (client.transaction().isOpen() && !Transaction.controls(spec)) {
             client.transaction().add(spec, route, words, keys.of(spec, words, client));
             return true;
@@ -234,7 +244,8 @@ final class Dispatcher {
                         ? splitter.split(client, spec, words, keys)
                         : send(client, spec, group, null);
             }
-            case ALL -> toAll(client, spec);
+            case ALL ->
+                spec.isAllowBusy() ? splitter.control(client, spec, words) : splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
             case SEARCH -> search(client, spec);
             case SCAN -> scans.send(client, words);
@@ -251,17 +262,6 @@ final class Dispatcher {
                         + "' is not served by the proxy; send it directly to a node"
                         + (spec.fullName().equals("config|set") ? ", or use 'torc cluster config set' for all" : ""));
             }
-        };
-    }
-
-    private boolean toAll(Client client, CommandSpec spec) {
-        if (spec.isAllowBusy()) {
-            return splitter.control(client, spec, words);
-        }
-        return switch (spec.isWrite() ? client.checkShards() : ShardCheck.Result.CONFIRMED) {
-            case PENDING -> false;
-            case CONFIRMED -> splitter.toAll(client, spec, words);
-            case FAILED -> client.refuse("ERR " + ShardCheck.FAILURE);
         };
     }
 

@@ -3,11 +3,11 @@ package dev.torc.proxy.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds a client's write to all shards until the topology has been refreshed. Other commands learn of a new shard from
- * a redirect, but a flush would skip it and still reply OK.
+ * Holds a client's write to all shards until the topology has been refreshed. Commands on keys learn of a new shard
+ * from a redirect, but a flush would skip it and still reply OK.
  */
 final class ShardCheck {
-    static final String FAILURE = "not executed: no node tells the proxy the current shards; see the proxy's log";
+    static final String FAILURE = "not executed: cannot get the topology from any node; see the proxy's log";
 
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -159,15 +159,29 @@ class ProxyTest {
     }
 
     @Test
-    void aFlushIsRefusedWhileNoNodeTellsTheShards() throws IOException {
+    void aFlushInsideMultiIsRefusedOnceASecondShardHasSlots() throws IOException {
+        nodes.giveAllSlotsTo(1);
+        try (ProxyServer outdated = startProxy(60_000);
+                RespConnection client = new RespConnection("127.0.0.1", outdated.port())) {
+            nodes.primaries(0, 1);
+            client.expect("MULTI");
+
+            assertThat(client.call("FLUSHALL").text()).startsWith("ERR 'flushall' inside MULTI");
+        } finally {
+            nodes.primaries(0, 1);
+        }
+    }
+
+    @Test
+    void aFlushIsRefusedWhileTheTopologyIsUnavailable() throws IOException {
         try (ProxyServer impatient = startProxy(300);
                 RespConnection client = new RespConnection("127.0.0.1", impatient.port());
                 MemcachedPeer peer = new MemcachedPeer(impatient)) {
             client.expect("SET", "kept", "1");
             permit("-cluster|slots");
             try {
-                assertThat(client.call("FLUSHALL").text()).startsWith("ERR not executed: no node tells");
-                assertThat(peer.ask("flush_all\r\n").getFirst()).startsWith("SERVER_ERROR not executed: no node tells");
+                assertThat(client.call("FLUSHALL").text()).startsWith("ERR not executed: cannot get");
+                assertThat(peer.ask("flush_all\r\n").getFirst()).startsWith("SERVER_ERROR not executed: cannot get");
                 assertThat(client.expect("GET", "kept").text()).isEqualTo("1");
             } finally {
                 permit("+@all");
