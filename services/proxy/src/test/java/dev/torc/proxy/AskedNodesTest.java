@@ -54,6 +54,19 @@ class AskedNodesTest {
         await().untilAsserted(() -> assertThat(results).containsExactly(false, true, false));
     }
 
+    @Test
+    void aSeedThatIsNotReadyIsAGuessUntilItRefusesToRevealATopology() throws IOException {
+        AtomicReference<String> reply = new AtomicReference<>("-LOADING the dataset\r\n");
+        try (TopologySource source = TestProxy.asking(serve(reply::get)).apply(_ -> {})) {
+            assertThat(source.first().isGuess()).isTrue();
+            reply.set("-NOPERM no permissions to run 'cluster|slots'\r\n");
+            await().until(() -> {
+                source.suspect();
+                return !source.first().isGuess();
+            });
+        }
+    }
+
     /** Starts a node that sends these replies on each connection. Returns its port. */
     private int serve(Supplier<String> replies) throws IOException {
         ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());

@@ -430,7 +430,9 @@ class Client implements ConnectionHandler {
 
     /** Runs or forwards a parsed command. Returns false if it must be repeated later. */
     boolean route(int command, long input) {
-        return loop.dispatcher().dispatch(this, command, input);
+        boolean taken = loop.dispatcher().dispatch(this, command, input);
+        forgetShardCheck();
+        return taken;
     }
 
     private boolean dispatch(int command, long input) {
@@ -512,6 +514,13 @@ class Client implements ConnectionHandler {
             shardCheck = new ShardCheck(loop, this);
         }
         return shardCheck.result();
+    }
+
+    /** Called after each attempt to run a command, because a check is valid for only one. */
+    void forgetShardCheck() {
+        if (shardCheck != null) {
+            shardCheck.forget();
+        }
     }
 
     /** Repeats the command that was just refused after {@link #nodeIsReady}. */

@@ -141,7 +141,7 @@ final class Dispatcher {
             client.waitForPause();
             return false;
         }
-        if (route == Route.ALL && spec.isWrite()) {
+        if (needsShardCheck(spec, route)) {
             ShardCheck.Result shards = client.checkShards();
             if (shards == ShardCheck.Result.PENDING) {
                 return false;
@@ -163,6 +163,11 @@ final class Dispatcher {
             client.tracking().taken();
         }
         return taken;
+    }
+
+    private boolean needsShardCheck(CommandSpec spec, Route route) {
+        return (route == Route.ALL || route == Route.SCAN)
+                && (spec.isWrite() || loop.placement().isGuess());
     }
 
     private boolean couldOvertakeRead(Client client, CommandSpec spec) {

@@ -39,6 +39,12 @@ final class MemcachedDispatcher {
 
     /** Runs or forwards the request. Returns false if it must be repeated once the client's reason to wait has gone. */
     boolean dispatch(MemcachedClient client, Outcome outcome) {
+        boolean taken = attempt(client, outcome);
+        client.forgetShardCheck();
+        return taken;
+    }
+
+    private boolean attempt(MemcachedClient client, Outcome outcome) {
         if (client.queue().isOrderAtRisk() || client.queue().order().couldOvertake(request.isReading())) {
             client.waitForAll();
             return false;

@@ -4,7 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Holds a client's write to all shards until the topology has been refreshed. Commands on keys learn of a new shard
- * from a redirect, but a flush would skip it and still reply OK.
+ * from a redirect, but a flush would skip it and still reply OK. While the topology is only a guess, reads of all
+ * shards are held too.
  */
 final class ShardCheck {
     static final String FAILURE = "not executed: cannot get the topology from any node; see the proxy's log";
@@ -34,7 +35,7 @@ final class ShardCheck {
         if (known != Result.PENDING) {
             return known;
         }
-        if (!loop.placement().isCluster()) {
+        if (!isNeeded()) {
             return Result.CONFIRMED;
         }
         client.waitForNode();
@@ -42,15 +43,27 @@ final class ShardCheck {
         return Result.PENDING;
     }
 
+    /**
+     * Discards a result that the repeated command did not use, because it was held up or refused for another reason.
+     */
+    void forget() {
+        result = Result.PENDING;
+    }
+
+    private boolean isNeeded() {
+        return loop.placement().isCluster() || loop.placement().isGuess();
+    }
+
     private void refresh(long deadlineNs) {
         loop.proxy().refreshTopology(isCurrent -> loop.eventLoop().execute(() -> refreshed(isCurrent, deadlineNs)));
     }
 
     private void refreshed(boolean isCurrent, long deadlineNs) {
-        if (!isCurrent && loop.nowNs() - deadlineNs < 0) {
+        boolean isConfirmed = isCurrent || !isNeeded();
+        if (!isConfirmed && loop.nowNs() - deadlineNs < 0) {
             loop.later(RETRY_NS, () -> refresh(deadlineNs));
         } else {
-            result = isCurrent ? Result.CONFIRMED : Result.FAILED;
+            result = isConfirmed ? Result.CONFIRMED : Result.FAILED;
             client.nodeIsReady();
         }
     }

@@ -40,6 +40,8 @@ final class Transaction {
     private static final String FOR_WHICH_SHARD =
             "REGION FRESH or WAIT would ask only one shard (expected: outside of MULTI, or beside commands on keys)";
 
+    private static final String NEW_SHARD = "a shard was added since MULTI (expected: the flush outside of MULTI)";
+
     private final ClientLoop loop;
     private final Client client;
     private final Encoder commands;
@@ -52,6 +54,7 @@ final class Transaction {
 
     private boolean hasSeveralGroups;
     private boolean hasCommandWithoutKeys;
+    private boolean writesToAllShards;
     private boolean refused;
     private boolean readOnly;
     private boolean demandsFreshness;
@@ -171,6 +174,7 @@ final class Transaction {
         group = isKeyless ? group : keys;
         hasSeveralGroups = spans;
         hasCommandWithoutKeys |= isKeyless;
+        writesToAllShards |= route == Route.ALL && spec.isWrite();
         if (maySplit) {
             parts.add(keys);
         }
@@ -203,6 +207,17 @@ final class Transaction {
         if (refused) {
             discard();
             return client.refuse(Errors.EXEC_ABORTED);
+        }
+        if (writesToAllShards) {
+            ShardCheck.Result shards = client.checkShards();
+            if (shards == ShardCheck.Result.PENDING) {
+                return false;
+            }
+            boolean hasFailed = shards == ShardCheck.Result.FAILED;
+            if (hasFailed || loop.placement().shards().size() > 1) {
+                discard();
+                return client.refuse(Errors.execAborted(hasFailed ? ShardCheck.FAILURE : NEW_SHARD));
+            }
         }
         if (demandsFreshness
                 && group == ClientRequest.ANY_GROUP
@@ -327,6 +342,7 @@ final class Transaction {
         count = 0;
         hasSeveralGroups = false;
         hasCommandWithoutKeys = false;
+        writesToAllShards = false;
         parts.clear();
         written = WrittenKeys.NONE;
         group = ClientRequest.ANY_GROUP;

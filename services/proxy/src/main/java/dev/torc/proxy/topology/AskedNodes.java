@@ -13,6 +13,8 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -148,7 +152,8 @@ public final class AskedNodes implements TopologySource {
             asked.addAll(seeds); // all known nodes may have new addresses
         }
         View newest = null;
-        String problem = "";
+        SortedSet<String> problems = new TreeSet<>(); // so that the log does not depend on which node fails last
+        boolean isRefused = false;
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletionService<View> answers = new ExecutorCompletionService<>(threads);
             asked.forEach(node -> answers.submit(() -> view(node)));
@@ -159,7 +164,8 @@ public final class AskedNodes implements TopologySource {
                     answered++;
                     newest = newest == null || view.epoch > newest.epoch ? view : newest;
                 } catch (ExecutionException e) {
-                    problem = String.valueOf(e.getCause());
+                    problems.add(String.valueOf(e.getCause()));
+                    isRefused |= isRefusal(e.getCause());
                 }
             }
             threads.shutdownNow();
@@ -171,11 +177,22 @@ public final class AskedNodes implements TopologySource {
             isKnown = true;
             return newest.placement;
         }
+        String problem = problems.isEmpty() ? "" : problems.first();
         if (!problem.equals(lastProblem)) {
             lastProblem = problem;
             LOG.warn("Cannot get the topology from any node: {}", problem);
         }
-        return before == null ? new OneServer(seeds.getFirst()) : before;
+        if (before != null && !before.isGuess()) {
+            return before;
+        }
+        return isRefused ? new OneServer(seeds.getFirst()) : OneServer.guess(seeds.getFirst());
+    }
+
+    /** Whether a node is up but will not reveal a topology, like a standalone server whose ACL forbids CLUSTER. */
+    private static boolean isRefusal(@Nullable Throwable failure) {
+        return failure != null
+                && failure.getCause() instanceof ErrorReplyException reply
+                && Stream.of("ERR", "NOPERM", "NOAUTH").anyMatch(reply.text()::startsWith);
     }
 
     private View view(NodeAddress node) throws IOException {

@@ -3,9 +3,17 @@ package dev.torc.proxy.topology;
 import java.util.List;
 
 /** The placement in which one server has all keys. */
-public record OneServer(Shard server) implements Placement {
+public record OneServer(Shard server, boolean isGuess) implements Placement {
+    public OneServer(Shard server) {
+        this(server, false);
+    }
+
     public OneServer(NodeAddress address) {
         this(new Shard(0, address, List.of()));
+    }
+
+    static OneServer guess(NodeAddress address) {
+        return new OneServer(new Shard(0, address, List.of()), true);
     }
 
     @Override

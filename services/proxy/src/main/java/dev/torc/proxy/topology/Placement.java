@@ -70,6 +70,11 @@ public interface Placement {
     /** Whether the nodes are a cluster. Its nodes redirect requests for keys that they do not have. */
     boolean isCluster();
 
+    /** Whether no node has answered yet, so that what looks like one server may turn out to be a cluster. */
+    default boolean isGuess() {
+        return false;
+    }
+
     /** Whether all nodes have the same users, so that these can log in at the proxy too. */
     default boolean hasUsers() {
         return isCluster();

@@ -149,6 +149,11 @@ public final class RoutedPlacement implements Placement {
     }
 
     @Override
+    public boolean isGuess() {
+        return targets.stream().anyMatch(Placement::isGuess);
+    }
+
+    @Override
     public boolean isMemcached() {
         return memcached;
     }

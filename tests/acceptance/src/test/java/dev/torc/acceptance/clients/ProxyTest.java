@@ -48,6 +48,10 @@ class ProxyTest {
     }
 
     private static ProxyServer startProxy(int patienceMs) throws IOException {
+        return startProxy(patienceMs, new NodeLogin(null, null, null));
+    }
+
+    private static ProxyServer startProxy(int patienceMs, NodeLogin login) throws IOException {
         List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", nodes.port(0)));
         ClientSettings clients = new ClientSettings(
                 Tenants.open(),
@@ -63,7 +67,7 @@ class ProxyTest {
         return new ProxyServer(
                 "test",
                 new ProxySettings("127.0.0.1", -1, 0, -1, 0, 2, 64 << 20, null, null, clients),
-                listener -> new AskedNodes(seeds, new NodeLogin(null, null, null), listener));
+                listener -> new AskedNodes(seeds, login, listener));
     }
 
     @AfterAll
@@ -168,6 +172,72 @@ class ProxyTest {
 
             assertThat(client.call("FLUSHALL").text()).startsWith("ERR 'flushall' inside MULTI");
         } finally {
+            nodes.primaries(0, 1);
+        }
+    }
+
+    @Test
+    void aQueuedFlushIsAbortedIfAShardIsAddedBeforeExec() throws IOException {
+        nodes.giveAllSlotsTo(1);
+        try (ProxyServer outdated = startProxy(60_000);
+                RespConnection client = new RespConnection("127.0.0.1", outdated.port())) {
+            client.expect("MULTI");
+            client.expect("FLUSHALL");
+            assertThat(client.expect("EXEC").items().getFirst().text()).isEqualTo("OK");
+
+            client.expect("MULTI");
+            client.expect("FLUSHALL");
+            nodes.primaries(0, 1);
+
+            assertThat(client.call("EXEC").text()).startsWith("EXECABORT").contains("a shard was added");
+        } finally {
+            nodes.primaries(0, 1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSHALL", "DBSIZE"})
+    void aProxyWhoseFirstPollFailedReachesAllShards(String command) throws IOException {
+        try (RespConnection informed = new RespConnection("127.0.0.1", proxy.port());
+                RespConnection seed = new RespConnection("127.0.0.1", nodes.port(0));
+                ProxyServer early = startProxy(60_000, new NodeLogin("late", "secret", null));
+                RespConnection client = new RespConnection("127.0.0.1", early.port())) {
+            informed.expect("FLUSHALL");
+            informed.expect("MSET", "a", "1", "b", "2"); // one key on each shard
+            seed.expect("ACL", "SETUSER", "late", "on", ">secret", "+@all");
+            try {
+                boolean isFlush = command.equals("FLUSHALL");
+
+                assertThat(client.expect(command).text()).isEqualTo(isFlush ? "OK" : "2");
+                assertThat(informed.expect("DBSIZE").text()).isEqualTo(isFlush ? "0" : "2");
+            } finally {
+                seed.expect("ACL", "DELUSER", "late");
+            }
+        }
+    }
+
+    @Test
+    void aFlushChecksTheShardsAgainAfterAPause() throws IOException, InterruptedException {
+        nodes.giveAllSlotsTo(1);
+        try (ProxyServer outdated = startProxy(60_000);
+                RespConnection newShard = new RespConnection("127.0.0.1", nodes.port(0));
+                RespConnection client = new RespConnection("127.0.0.1", outdated.port());
+                RespConnection operator = new RespConnection("127.0.0.1", outdated.port())) {
+            // The sleeps let the check begin before the pause and end during it. The test holds in any other order too.
+            permit("-cluster|slots");
+            client.send("FLUSHALL\r\n");
+            Thread.sleep(200);
+            operator.expect("CLIENT", "PAUSE", "60000", "WRITE");
+            permit("+@all");
+            Thread.sleep(500);
+            nodes.primaries(0, 1);
+            newShard.expect("SET", "b", "stale");
+            operator.expect("CLIENT", "UNPAUSE");
+
+            assertThat(client.read().text()).isEqualTo("OK");
+            assertThat(nodes.keys(0)).isZero();
+        } finally {
+            permit("+@all");
             nodes.primaries(0, 1);
         }
     }
