@@ -30,10 +30,8 @@ final class ShardCheck {
 
     /** Begins a check, or returns the result of the one that has ended. */
     Result result() {
-        Result known = result;
-        result = Result.PENDING;
-        if (known != Result.PENDING) {
-            return known;
+        if (result != Result.PENDING) {
+            return result;
         }
         if (!isNeeded()) {
             return Result.CONFIRMED;
@@ -43,9 +41,7 @@ final class ShardCheck {
         return Result.PENDING;
     }
 
-    /**
-     * Discards a result that the repeated command did not use, because it was held up or refused for another reason.
-     */
+    /** Discards the result, even if the repeated command was held up or refused before it could use it. */
     void forget() {
         result = Result.PENDING;
     }
