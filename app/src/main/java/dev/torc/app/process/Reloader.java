@@ -38,7 +38,7 @@ public final class Reloader {
                 log.error("Keeping the previous configuration: {}", reason(e));
             }
         };
-        Signals.on("HUP", handler);
+        Signals.onHangup(handler);
         Thread.ofPlatform().name("reloader").daemon().start(() -> answerRequests(action));
         return handler;
     }

@@ -1,5 +1,6 @@
 package dev.torc.app.process;
 
+import dev.torc.memory.NativeCall;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;
@@ -13,6 +14,8 @@ import java.util.concurrent.CountDownLatch;
  * build.
  */
 public final class Signals {
+    private static final int SIGHUP = 1;
+
     private static final Map<String, Runnable> ACTIONS = new ConcurrentHashMap<>();
     private static final Set<String> IGNORED = ConcurrentHashMap.newKeySet();
 
@@ -29,6 +32,16 @@ public final class Signals {
         Thread.ofPlatform()
                 .daemon()
                 .start(ACTIONS.getOrDefault(name, () -> Runtime.getRuntime().exit(1)));
+    }
+
+    /** Handles SIGHUP even under nohup. The action must therefore not end the process. */
+    static void onHangup(Runnable action) {
+        if (!IGNORED.contains("HUP")) {
+            // The JVM does not replace SIG_IGN. Unlike SIG_DFL, a harmless function cannot kill the process meanwhile.
+            long harmless = NativeCall.function("getpid").address();
+            NativeCall.callWithoutErrno(NativeCall.function("signal"), SIGHUP, harmless, 0, 0, 0);
+            on("HUP", action);
+        }
     }
 
     /** Returns a latch that opens when the process gets one of these signals. */

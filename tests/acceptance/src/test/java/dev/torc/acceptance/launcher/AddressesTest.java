@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What commands take from their process: the JVM's authorities, the environment and signals. */
 @Large
@@ -60,7 +62,7 @@ class AddressesTest {
     }
 
     /** Starts a command whose JVM knows one authority, with a password in its environment. */
-    private Process torc(String authority, String arguments) throws Exception {
+    private Process torc(String authority, String arguments, String... wrapper) throws Exception {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setCertificateEntry("only", certificates.get(authority).certificate());
@@ -78,6 +80,7 @@ class AddressesTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.torc.app.Main"));
+        line.addAll(0, List.of(wrapper));
         line.addAll(List.of(arguments.split(" ")));
         ProcessBuilder builder = new ProcessBuilder(line)
                 .directory(directory.toFile())
@@ -141,11 +144,12 @@ class AddressesTest {
         await().atMost(PATIENCE).until(() -> atProxy("GET", "key").equals("value"));
     }
 
-    @Test
-    void theProxyChecksNamesAndReadsItsArgumentsAgain() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"env", "nohup"})
+    void theProxyChecksNamesAndReadsItsArgumentsAgain(String wrapper) throws Exception {
         String options = "--threads 1 --port " + proxyPort + " --server rediss://localhost:" + tlsPort;
         Path file = Files.writeString(directory.resolve("options"), options);
-        Process proxy = torc("ca", "proxy @options");
+        Process proxy = torc("ca", "proxy @options", wrapper);
         await().atMost(PATIENCE).until(() -> output().contains("accepts connections"));
         assertThat(atProxy("GET", "pooled")).isEqualTo("value");
 
