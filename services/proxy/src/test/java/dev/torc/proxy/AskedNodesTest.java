@@ -16,8 +16,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AskedNodesTest {
+    private static final String FORBIDDEN = "-NOPERM no permissions to run 'cluster|slots'\r\n";
+
     private final List<ServerSocket> servers = new ArrayList<>();
 
     @Test
@@ -55,19 +59,37 @@ class AskedNodesTest {
     }
 
     @Test
-    void aSeedThatIsNotReadyIsAGuessUntilItRefusesToRevealATopology() throws IOException {
+    void aSeedThatIsNotReadyIsAGuessUntilItSaysThatItIsStandalone() throws IOException {
         AtomicReference<String> reply = new AtomicReference<>("-LOADING the dataset\r\n");
         try (TopologySource source = TestProxy.asking(serve(reply::get)).apply(_ -> {})) {
             assertThat(source.first().isGuess()).isTrue();
-            reply.set("-NOPERM no permissions to run 'cluster|slots'\r\n");
-            await().until(() -> {
-                source.suspect();
-                return !source.first().isGuess();
-            });
+            reply.set(FORBIDDEN + "*2\r\n+mode\r\n+standalone\r\n");
+            await().until(() -> !source.first().isGuess());
         }
     }
 
-    /** Starts a node that sends these replies on each connection. Returns its port. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                FORBIDDEN + "*2\r\n+mode\r\n+cluster\r\n",
+                "-ERR max number of clients reached\r\n",
+                "-NOAUTH Authentication required.\r\n-NOAUTH HELLO must be called with the client authenticated\r\n"
+            })
+    void aSeedThatMayBeInAClusterRemainsAGuess(String replies) throws IOException {
+        try (TopologySource source = TestProxy.asking(serve(() -> replies)).apply(_ -> {})) {
+            assertThat(source.first().isGuess()).isTrue();
+        }
+    }
+
+    @Test
+    void anotherProxyThatKnowsNeitherClusterNorHelloHasAllKeys() throws IOException {
+        int port = serve(() -> "-ERR not supported\r\n".repeat(2));
+        try (TopologySource source = TestProxy.asking(port).apply(_ -> {})) {
+            assertThat(source.first().isGuess()).isFalse();
+        }
+    }
+
+    /** Starts a node that sends these replies on each connection, and no more. Returns its port. */
     private int serve(Supplier<String> replies) throws IOException {
         ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         servers.add(server);
@@ -75,6 +97,7 @@ class AskedNodesTest {
             while (!server.isClosed()) {
                 try (Socket socket = server.accept()) {
                     socket.getOutputStream().write(replies.get().getBytes(ISO_8859_1));
+                    socket.shutdownOutput();
                     socket.getInputStream().readAllBytes();
                 } catch (IOException e) {
                     // The proxy has gone, or the test has ended.

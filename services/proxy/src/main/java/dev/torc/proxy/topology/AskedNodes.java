@@ -5,6 +5,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.protocol.client.RespValue;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -26,8 +27,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +38,9 @@ public final class AskedNodes implements TopologySource {
     private static final Logger LOG = LoggerFactory.getLogger(AskedNodes.class);
 
     private static final long REGULAR_MS = 5_000;
+
+    /** The polling interval until a node has answered. */
+    private static final long STARTING_MS = 100;
 
     /** Shortest pause between two questions. During a failover every client requests one. */
     private static final long PAUSE_MS = 50;
@@ -97,7 +99,7 @@ public final class AskedNodes implements TopologySource {
     private void run() {
         try {
             while (!Thread.interrupted()) {
-                suspicions.poll(REGULAR_MS, TimeUnit.MILLISECONDS);
+                suspicions.poll(isKnown ? REGULAR_MS : STARTING_MS, TimeUnit.MILLISECONDS);
                 refreshes.drainPermits();
                 CompletableFuture<Boolean> polled = nextPoll;
                 nextPoll = new CompletableFuture<>();
@@ -153,7 +155,6 @@ public final class AskedNodes implements TopologySource {
         }
         View newest = null;
         SortedSet<String> problems = new TreeSet<>(); // so that the log does not depend on which node fails last
-        boolean isRefused = false;
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletionService<View> answers = new ExecutorCompletionService<>(threads);
             asked.forEach(node -> answers.submit(() -> view(node)));
@@ -165,7 +166,6 @@ public final class AskedNodes implements TopologySource {
                     newest = newest == null || view.epoch > newest.epoch ? view : newest;
                 } catch (ExecutionException e) {
                     problems.add(String.valueOf(e.getCause()));
-                    isRefused |= isRefusal(e.getCause());
                 }
             }
             threads.shutdownNow();
@@ -182,17 +182,7 @@ public final class AskedNodes implements TopologySource {
             lastProblem = problem;
             LOG.warn("Cannot get the topology from any node: {}", problem);
         }
-        if (before != null && !before.isGuess()) {
-            return before;
-        }
-        return isRefused ? new OneServer(seeds.getFirst()) : OneServer.guess(seeds.getFirst());
-    }
-
-    /** Whether a node is up but will not reveal a topology, like a standalone server whose ACL forbids CLUSTER. */
-    private static boolean isRefusal(@Nullable Throwable failure) {
-        return failure != null
-                && failure.getCause() instanceof ErrorReplyException reply
-                && Stream.of("ERR", "NOPERM", "NOAUTH").anyMatch(reply.text()::startsWith);
+        return before != null ? before : OneServer.guess(seeds.getFirst());
     }
 
     private View view(NodeAddress node) throws IOException {
@@ -202,15 +192,22 @@ public final class AskedNodes implements TopologySource {
             if (found.shards().isEmpty()) {
                 throw new IOException("it knows of no slots");
             }
-            return new View(
-                    found.isCluster() ? epoch(client.call("CLUSTER", "INFO").text()) : 0, found);
+            return new View(found.isCluster() ? epoch(client) : 0, found);
         } catch (IOException | RuntimeException e) {
             throw new IOException(node + ": " + e.getMessage(), e);
         }
     }
 
-    private static long epoch(String info) {
-        return InfoReply.parse(info).number("cluster_current_epoch");
+    /** Returns 0 if the proxy may not run CLUSTER INFO. A view of unknown age is better than none. */
+    private static long epoch(RespClient client) throws IOException {
+        try {
+            return InfoReply.parse(client.call("CLUSTER", "INFO").text()).number("cluster_current_epoch");
+        } catch (ErrorReplyException e) {
+            if (e.text().startsWith("NOPERM")) {
+                return 0;
+            }
+            throw e;
+        }
     }
 
     private static Placement placement(NodeAddress asked, RespClient client) throws IOException {
@@ -225,12 +222,27 @@ public final class AskedNodes implements TopologySource {
                 ranges.add(new ClusterPlacement.Range(range.first(), range.last(), address(range.primary()), replicas));
             }
         } catch (ErrorReplyException e) {
-            if (e.text().contains("cluster support disabled") || e.text().startsWith("ERR unknown command")) {
+            if (isStandalone(client, e.text())) {
                 return new OneServer(asked);
             }
             throw e;
         }
         return ClusterPlacement.of(ranges);
+    }
+
+    /** Whether a server that has refused CLUSTER SLOTS is in no cluster. HELLO reveals that, and no ACL forbids it. */
+    private static boolean isStandalone(RespClient client, String refusal) {
+        if (refusal.contains("cluster support disabled") || refusal.startsWith("ERR unknown command")) {
+            return true;
+        }
+        try {
+            return !(client.call("HELLO", "2").get("mode") instanceof RespValue mode
+                    && mode.text().equals("cluster"));
+        } catch (ErrorReplyException e) {
+            return e.text().startsWith("ERR"); // another proxy, which implements neither command
+        } catch (IOException _) {
+            return false; // a server at maxclients disconnects after its error
+        }
     }
 
     private static NodeAddress address(Node node) {
