@@ -330,6 +330,9 @@ class Client implements ConnectionHandler {
         needed = 0;
         int done = run(address, length);
         activity.commands += ran;
+        if (shardCheck != null && !moreToRun) {
+            shardCheck.pipelineEnded();
+        }
         throttle();
         return done;
     }

@@ -23,6 +23,11 @@ final class ShardCheck {
     private final Client client;
     private Result result = Result.PENDING;
 
+    /** When the current check gives up. Commands that are pipelined behind a failed check share its deadline. */
+    private long deadlineNs;
+
+    private boolean hasFailed;
+
     ShardCheck(ClientLoop loop, Client client) {
         this.loop = loop;
         this.client = client;
@@ -37,7 +42,11 @@ final class ShardCheck {
             return Result.CONFIRMED;
         }
         client.waitForNode();
-        refresh(loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(loop.settings().patienceMs()));
+        if (!hasFailed) {
+            deadlineNs =
+                    loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(loop.settings().patienceMs());
+        }
+        refresh();
         return Result.PENDING;
     }
 
@@ -46,20 +55,26 @@ final class ShardCheck {
         result = Result.PENDING;
     }
 
+    /** Gives the next check the full patience. Called when the client has no further command waiting. */
+    void pipelineEnded() {
+        hasFailed = false;
+    }
+
     private boolean isNeeded() {
         return loop.placement().isCluster() || loop.placement().isGuess();
     }
 
-    private void refresh(long deadlineNs) {
-        loop.proxy().refreshTopology(isCurrent -> loop.eventLoop().execute(() -> refreshed(isCurrent, deadlineNs)));
+    private void refresh() {
+        loop.proxy().refreshTopology(isCurrent -> loop.eventLoop().execute(() -> refreshed(isCurrent)));
     }
 
-    private void refreshed(boolean isCurrent, long deadlineNs) {
+    private void refreshed(boolean isCurrent) {
         boolean isConfirmed = isCurrent || !isNeeded();
         if (!isConfirmed && loop.nowNs() - deadlineNs < 0) {
-            loop.later(RETRY_NS, () -> refresh(deadlineNs));
+            loop.later(RETRY_NS, this::refresh);
         } else {
             result = isConfirmed ? Result.CONFIRMED : Result.FAILED;
+            hasFailed = !isConfirmed;
             client.nodeIsReady();
         }
     }

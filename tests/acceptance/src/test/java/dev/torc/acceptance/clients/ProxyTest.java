@@ -259,6 +259,57 @@ class ProxyTest {
         }
     }
 
+    @Test
+    void aProxyThatMayNotRunClusterInfoReachesAllShards() throws IOException {
+        permit("-cluster|info");
+        try (ProxyServer restricted = startProxy(60_000);
+                RespConnection client = new RespConnection("127.0.0.1", restricted.port())) {
+            client.expect("SET", "a", "1");
+            client.expect("SET", "b", "2"); // one key on each shard
+            client.expect("FLUSHALL");
+
+            assertThat(nodes.keys(0) + nodes.keys(1)).isZero();
+        } finally {
+            permit("+@all");
+        }
+    }
+
+    @Test
+    void aProxyThatMayNotRunClusterSlotsServesKeysButRefusesAFlush() throws IOException {
+        permit("-cluster|slots");
+        try (ProxyServer restricted = startProxy(1_000);
+                RespConnection client = new RespConnection("127.0.0.1", restricted.port())) {
+            client.expect("SET", "a", "1");
+            client.expect("SET", "b", "2");
+
+            assertThat(client.call("FLUSHALL").text()).startsWith("ERR not executed: cannot get");
+        } finally {
+            permit("+@all");
+        }
+    }
+
+    @Test
+    void onlyPipelinedCommandsShareTheWaitForTheTopology() throws IOException {
+        int patienceMs = 1_000;
+        int commands = 60;
+        permit("-cluster|slots");
+        try (ProxyServer restricted = startProxy(patienceMs);
+                RespConnection client = new RespConnection("127.0.0.1", restricted.port())) {
+            long startNs = System.nanoTime();
+            client.send("DBSIZE\r\n".repeat(commands));
+            for (int i = 0; i < commands; i++) {
+                assertThat(client.read().text()).startsWith("ERR not executed: cannot get");
+            }
+            long endNs = System.nanoTime();
+            assertThat(client.call("DBSIZE").text()).startsWith("ERR not executed: cannot get");
+
+            assertThat((endNs - startNs) / 1_000_000).isLessThan(commands * patienceMs);
+            assertThat((System.nanoTime() - endNs) / 1_000_000).isGreaterThan(patienceMs / 2);
+        } finally {
+            permit("+@all");
+        }
+    }
+
     private static void permit(String rule) throws IOException {
         try (RespConnection node = new RespConnection("127.0.0.1", nodes.port(0))) {
             node.expect("ACL", "SETUSER", "default", rule);
