@@ -16,11 +16,16 @@ import org.awaitility.Awaitility;
 public final class UpProcess implements AutoCloseable {
     public static final String PASSWORD = "for-applications";
 
-    public final int port = FreePort.find(1, 2, 3, 4, 5);
+    public final int port;
     public final int adminPort = FreePort.find();
     private final Process process;
 
     public UpProcess(Path home, String... options) throws IOException {
+        this(FreePort.find(1, 2, 3, 4, 5), home, options);
+    }
+
+    public UpProcess(int port, Path home, String... options) throws IOException {
+        this.port = port;
         Path log = home.resolve("up.log");
         ProcessBuilder builder = new ProcessBuilder(
                 Project.ROOT.resolve("torc").toString(),

@@ -26,6 +26,8 @@ public final class FreePort {
 
     private static final int END = 30_000;
 
+    private static final int EPHEMERAL_FIRST = 32_768;
+
     /** The product's {@code TestCluster} knows no reservations. It takes these ports, and those 10,000 above them. */
     private static final int TEST_CLUSTER_FIRST = 20_000;
 
@@ -56,9 +58,17 @@ public final class FreePort {
      * @param distances from that port to further ports, for which the same holds
      */
     public static int find(int... distances) {
-        int end = END - Arrays.stream(distances).max().orElse(0);
+        return between(FIRST, END - Arrays.stream(distances).max().orElse(0), distances);
+    }
+
+    /** Returns a first port for {@code torc up} whose two Sentinel ports, 20,000 higher, are reserved too. */
+    public static int forUpWithSentinel() {
+        return between(TEST_CLUSTER_END + 10_000 - 20_000, EPHEMERAL_FIRST - 20_001, 1, 2, 3, 4, 5, 20_000, 20_001);
+    }
+
+    private static int between(int first, int end, int... distances) {
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST, end);
+            int port = ThreadLocalRandom.current().nextInt(first, end);
             if (reserve(port) && Arrays.stream(distances).allMatch(distance -> reserve(port + distance))) {
                 return port;
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.UpProcess;
 import dev.torc.app.cluster.MachineProblems;
+import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
@@ -34,7 +35,7 @@ class UpApplicationsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        up = new UpProcess(home);
+        up = new UpProcess(FreePort.forUpWithSentinel(), home);
     }
 
     @Test
@@ -133,8 +134,6 @@ class UpApplicationsTest {
         }
     }
 
-    /** The port cannot be reserved, because outgoing connections use the same range. */
-    @Nightly
     @Test
     void sentinelClientsFindThePrimary() throws IOException {
         try (RespConnection sentinel = new RespConnection(TestCluster.HOST, up.port + 20_000, 60_000)) {
