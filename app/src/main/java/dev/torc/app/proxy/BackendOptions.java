@@ -108,6 +108,7 @@ final class BackendOptions {
                     "with --cluster-managers: while there is one shard, let commands, transactions and scripts use any keys together. The nodes need cluster-multi-slot-commands")
     private boolean allowsMultiSlot;
 
+    private @Nullable String nodePassword;
     private @Nullable String clusterPassword;
 
     boolean isGiven() {
@@ -139,13 +140,21 @@ final class BackendOptions {
         ServerAddress named = nodes == null ? null : address("--server", nodes);
         return new LinkSettings(
                 nodeUser != null || named == null ? nodeUser : named.user(),
-                nodePasswordFile != null || named == null ? firstLine(nodePasswordFile) : named.password(),
+                nodePasswordFile != null || named == null ? nodePassword() : named.password(),
                 isEncrypted(certificates),
                 1_000,
                 nodeTimeoutMs,
                 // A pool's servers must not learn the secret.
                 hasPools ? null : ClusterSecret.of(clusterPassword(), cluster),
                 hasAnonymousClients);
+    }
+
+    /** Reads the file only once, because it may be a pipe. */
+    private @Nullable String nodePassword() throws IOException {
+        if (nodePassword == null) {
+            nodePassword = firstLine(nodePasswordFile);
+        }
+        return nodePassword;
     }
 
     /** Reads the file only once, because it may be a pipe. */

@@ -258,6 +258,17 @@ class ProxyFileTest {
         assertThat(read(text).backends()).isNotEqualTo(before);
     }
 
+    @Test
+    void theNodePasswordIsReadOnlyOnceBecauseItsFileMayBeAPipe() throws IOException {
+        Path password = Files.writeString(directory.resolve("password"), "secret");
+        ProxyOptions options = read("server a:1\nnode-password-file " + password);
+        options.settings();
+
+        Files.writeString(password, "");
+
+        assertThat(options.backends().toString()).contains("secret");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
