@@ -17,6 +17,9 @@ import java.util.Objects;
  * CLUSTERSCAN: the scan begins again then.
  */
 public final class ScanPage implements Merge {
+    private static final String BEHIND_A_PROXY = "ERR SCAN does not work through two proxies"
+            + " (expected: this proxy connected to the nodes or managers, not to a proxy or the client port of torc up)";
+
     private final boolean bySlots;
     private final boolean isPinned;
     private final int shard;
@@ -49,8 +52,11 @@ public final class ScanPage implements Merge {
         if (Memory.getByte(address) == '*') {
             long cursorAt = Resp.firstElement(address);
             long keys = Resp.next(cursorAt);
-            return output.append(page(next(Resp.text(cursorAt))).bytes())
-                    && output.append(keys, (int) (address + length - keys));
+            String cursor = Resp.text(cursorAt);
+            if (!bySlots && !ScanCursor.canHold(Long.parseUnsignedLong(cursor))) {
+                return output.append(Answer.error(BEHIND_A_PROXY));
+            }
+            return output.append(page(next(cursor)).bytes()) && output.append(keys, (int) (address + length - keys));
         }
         if (bySlots && isRefusal(Memory.toLatin1(address, length))) {
             return output.append(page(ScanCursor.number(false, 0, 0)).array(0).bytes());

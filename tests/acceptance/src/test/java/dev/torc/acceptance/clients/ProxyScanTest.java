@@ -61,6 +61,19 @@ class ProxyScanTest {
         return found;
     }
 
+    @Test
+    void aScanThroughTwoProxiesFailsInsteadOfLoopingForever() throws IOException {
+        try (ThreeNodes nodes = new ThreeNodes();
+                ProxyServer inner = nodes.proxy();
+                ProxyServer outer = ThreeNodes.proxyTo(inner.port());
+                RespConnection client = connect(outer.port())) {
+            store(client, keys("key", 2000));
+
+            assertThat(client.call("SCAN", "0").text()).startsWith("ERR SCAN does not work through two proxies");
+            assertThat(client.expect("DBSIZE").text()).isEqualTo("2000");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", OLDER_NODE})
     void eachKeyComesOnceWhileNothingMoves(String setting) throws IOException {

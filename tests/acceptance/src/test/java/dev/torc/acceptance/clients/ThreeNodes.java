@@ -143,7 +143,11 @@ final class ThreeNodes implements AutoCloseable {
 
     /** Returns a proxy in front of the servers. */
     ProxyServer proxy() throws IOException {
-        List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", port(0)));
+        return proxyTo(port(0));
+    }
+
+    static ProxyServer proxyTo(int port) throws IOException {
+        List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", port));
         ClientSettings clients = new ClientSettings(
                 Tenants.open(), 100, 0, 60_000, -1, new LinkSettings(null, null, false, 30_000, 60_000));
         return new ProxyServer(

@@ -43,6 +43,11 @@ public record ScanCursor(boolean bySlots, int node, long position, boolean isRou
         return new ScanCursor((number & BY_SLOTS) != 0, node, position, (number & ROUNDED) != 0);
     }
 
+    /** Whether a server's cursor fits into a client's. That of another proxy may not. */
+    public static boolean canHold(long position) {
+        return position >>> 52 == 0;
+    }
+
     /** Returns the client's cursor for a position. It is never 0, which ends a scan. */
     public static long number(boolean bySlots, int node, long position) {
         if (!bySlots && position != 0 && position >>> SHORT_BITS == 0) {
