@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,7 @@ class AskedNodesTest {
     @ValueSource(
             strings = {
                 FORBIDDEN + "*2\r\n+mode\r\n+cluster\r\n",
+                "-ERR unknown command 'CLUSTER'\r\n*2\r\n+mode\r\n+cluster\r\n",
                 "-ERR max number of clients reached\r\n",
                 "-NOAUTH Authentication required.\r\n-NOAUTH HELLO must be called with the client authenticated\r\n"
             })
@@ -81,12 +83,59 @@ class AskedNodesTest {
         }
     }
 
-    @Test
-    void anotherProxyThatKnowsNeitherClusterNorHelloHasAllKeys() throws IOException {
-        int port = serve(() -> "-ERR not supported\r\n".repeat(2));
-        try (TopologySource source = TestProxy.asking(port).apply(_ -> {})) {
+    @ParameterizedTest
+    @ValueSource(strings = {"-ERR not supported\r\n", FORBIDDEN})
+    void aSeedThatRefusesBothClusterAndHelloHasAllKeys(String refusal) throws IOException {
+        try (TopologySource source =
+                TestProxy.asking(serve(() -> refusal.repeat(2))).apply(_ -> {})) {
             assertThat(source.first().isGuess()).isFalse();
         }
+    }
+
+    @Test
+    void theFirstOfSeveralStandaloneSeedsIsUsedEvenIfItAnswersLast() throws IOException {
+        String standalone = "-ERR This instance has cluster support disabled\r\n";
+        int first = serve(late(standalone));
+        try (TopologySource source =
+                TestProxy.asking(first, serve(() -> standalone)).apply(_ -> {})) {
+            assertThat(source.first().shards().getFirst().primary().port()).isEqualTo(first);
+        }
+    }
+
+    @Test
+    void aNodeThatIsCutOffLosesToAHealthyOneWithTheSameEpoch() throws IOException {
+        int cutOff = serve(() -> view(1, "fail"));
+        try (TopologySource source =
+                TestProxy.asking(cutOff, serve(late(view(2, "ok")))).apply(_ -> {})) {
+            assertThat(source.first().shards().getFirst().primary().port()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void pollsBecomeRarerWhileASeedRefusesThem() throws IOException {
+        List<Long> pollsNs = new CopyOnWriteArrayList<>();
+        int port = serve(() -> {
+            pollsNs.add(System.nanoTime());
+            return "-ERR max number of clients reached\r\n";
+        });
+        try (TopologySource _ = TestProxy.asking(port).apply(_ -> {})) {
+            await().until(() -> pollsNs.size() >= 4);
+            assertThat((pollsNs.get(3) - pollsNs.get(2)) / 1_000_000).isGreaterThan(500);
+        }
+    }
+
+    /** Returns the replies of a node in a cluster with one shard. */
+    private static String view(int primaryPort, String state) {
+        String info = "cluster_state:" + state + "\r\ncluster_current_epoch:7\r\n";
+        return "*1\r\n*3\r\n:0\r\n:16383\r\n*2\r\n+127.0.0.1\r\n:%d\r\n$%d\r\n%s\r\n"
+                .formatted(primaryPort, info.length(), info);
+    }
+
+    private static Supplier<String> late(String replies) {
+        return () -> {
+            LockSupport.parkNanos(50_000_000);
+            return replies;
+        };
     }
 
     /** Starts a node that sends these replies on each connection, and no more. Returns its port. */

@@ -9,6 +9,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -39,7 +40,7 @@ public final class AskedNodes implements TopologySource {
 
     private static final long REGULAR_MS = 5_000;
 
-    /** The polling interval until a node has answered. */
+    /** The polling interval while no node has started yet. It doubles once they accept connections. */
     private static final long STARTING_MS = 100;
 
     /** Shortest pause between two questions. During a failover every client requests one. */
@@ -66,6 +67,7 @@ public final class AskedNodes implements TopologySource {
 
     private String lastProblem = "";
     private volatile boolean isKnown;
+    private long startingMs = STARTING_MS;
 
     /**
      * @param seeds nodes to ask first; their answers name the others
@@ -99,7 +101,7 @@ public final class AskedNodes implements TopologySource {
     private void run() {
         try {
             while (!Thread.interrupted()) {
-                suspicions.poll(isKnown ? REGULAR_MS : STARTING_MS, TimeUnit.MILLISECONDS);
+                suspicions.poll(isKnown ? REGULAR_MS : startingMs, TimeUnit.MILLISECONDS);
                 refreshes.drainPermits();
                 CompletableFuture<Boolean> polled = nextPoll;
                 nextPoll = new CompletableFuture<>();
@@ -133,8 +135,17 @@ public final class AskedNodes implements TopologySource {
         }
     }
 
-    /** The topology as one node sees it. */
-    private record View(long epoch, Placement placement) {}
+    /**
+     * The topology as one node sees it.
+     *
+     * @param rank the cluster's epoch. It is negative for a standalone server, and highest for the first seed
+     * @param isHealthy whether the node reports {@code cluster_state:ok}, which it stops doing once it is cut off
+     */
+    private record View(long rank, boolean isHealthy, Placement placement) {
+        boolean isBetterThan(View other) {
+            return rank != other.rank ? rank > other.rank : isHealthy && !other.isHealthy;
+        }
+    }
 
     /**
      * Returns the newest of a few nodes' views, since a node that is cut off may have an old one. If no node answers,
@@ -155,6 +166,7 @@ public final class AskedNodes implements TopologySource {
         }
         View newest = null;
         SortedSet<String> problems = new TreeSet<>(); // so that the log does not depend on which node fails last
+        boolean isAnyListening = false;
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletionService<View> answers = new ExecutorCompletionService<>(threads);
             asked.forEach(node -> answers.submit(() -> view(node)));
@@ -163,9 +175,11 @@ public final class AskedNodes implements TopologySource {
                 try {
                     View view = answers.take().get();
                     answered++;
-                    newest = newest == null || view.epoch > newest.epoch ? view : newest;
+                    newest = newest == null || view.isBetterThan(newest) ? view : newest;
                 } catch (ExecutionException e) {
                     problems.add(String.valueOf(e.getCause()));
+                    isAnyListening |= !(e.getCause() instanceof Throwable failure
+                            && failure.getCause() instanceof ConnectException);
                 }
             }
             threads.shutdownNow();
@@ -177,6 +191,7 @@ public final class AskedNodes implements TopologySource {
             isKnown = true;
             return newest.placement;
         }
+        startingMs = isAnyListening ? Math.min(REGULAR_MS, 2 * startingMs) : STARTING_MS;
         String problem = problems.isEmpty() ? "" : problems.first();
         if (!problem.equals(lastProblem)) {
             lastProblem = problem;
@@ -192,19 +207,26 @@ public final class AskedNodes implements TopologySource {
             if (found.shards().isEmpty()) {
                 throw new IOException("it knows of no slots");
             }
-            return new View(found.isCluster() ? epoch(client) : 0, found);
+            if (!found.isCluster()) {
+                return new View(-2 - seeds.indexOf(node), true, found);
+            }
+            InfoReply info = InfoReply.parse(clusterInfo(client));
+            return new View(
+                    info.number("cluster_current_epoch"),
+                    info.text("cluster_state").equals("ok"),
+                    found);
         } catch (IOException | RuntimeException e) {
             throw new IOException(node + ": " + e.getMessage(), e);
         }
     }
 
-    /** Returns 0 if the proxy may not run CLUSTER INFO. A view of unknown age is better than none. */
-    private static long epoch(RespClient client) throws IOException {
+    /** Empty if the proxy may not run CLUSTER INFO. A view of unknown age is better than none. */
+    private static String clusterInfo(RespClient client) throws IOException {
         try {
-            return InfoReply.parse(client.call("CLUSTER", "INFO").text()).number("cluster_current_epoch");
+            return client.call("CLUSTER", "INFO").text();
         } catch (ErrorReplyException e) {
             if (e.text().startsWith("NOPERM")) {
-                return 0;
+                return "";
             }
             throw e;
         }
@@ -230,16 +252,17 @@ public final class AskedNodes implements TopologySource {
         return ClusterPlacement.of(ranges);
     }
 
-    /** Whether a server that has refused CLUSTER SLOTS is in no cluster. HELLO reveals that, and no ACL forbids it. */
+    /** Whether a server that has refused CLUSTER SLOTS is in no cluster. HELLO usually reveals that. */
     private static boolean isStandalone(RespClient client, String refusal) {
-        if (refusal.contains("cluster support disabled") || refusal.startsWith("ERR unknown command")) {
+        if (refusal.contains("cluster support disabled")) {
             return true;
         }
         try {
             return !(client.call("HELLO", "2").get("mode") instanceof RespValue mode
                     && mode.text().equals("cluster"));
         } catch (ErrorReplyException e) {
-            return e.text().startsWith("ERR"); // another proxy, which implements neither command
+            // Other proxies implement neither command, and before Redis 6.2 an ACL can forbid both.
+            return e.text().startsWith("ERR") || e.text().startsWith("NOPERM");
         } catch (IOException _) {
             return false; // a server at maxclients disconnects after its error
         }
