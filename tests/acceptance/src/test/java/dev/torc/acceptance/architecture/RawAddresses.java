@@ -53,6 +53,8 @@ final class RawAddresses {
     static final List<String> SEGMENT_USERS = names("""
             memory transport.epoll.Libc tier.FileDrive storage.ChannelFile storage.DirectFile storage.UncachedPieces
             server.BootTimeClock app.process.SystemdNotice commands.data.geo.Trigonometry
+            # signal() takes the address of a function.
+            app.process.Signals
             # The JDK's CRC32C takes a buffer.
             journal.Checksum tier.Entry
             # The load generator passes its sockets' buffers to the protocol's code.
