@@ -50,6 +50,8 @@ public final class Extension {
     private static final int UNIQUE = 4;
     private static final int TAGS = 8;
     private static final int MARK = 16;
+    private static final int BUILT = 32;
+    private static final int CONDITIONAL = 64;
 
     private int has;
     private long freshUntilMs = ALWAYS;
@@ -289,6 +291,11 @@ public final class Extension {
     /** Returns whether the extension at an address has the mark. */
     public static boolean isMarked(long extension) {
         return extension != 0 && (Memory.getByte(extension + 1) & MARK) != 0;
+    }
+
+    static Origin originOf(long extension) {
+        int fields = extension == 0 ? 0 : Memory.getByte(extension + 1);
+        return (fields & BUILT) != 0 ? Origin.BUILT : (fields & CONDITIONAL) != 0 ? Origin.CONDITIONAL : Origin.PLAIN;
     }
 
     /** Returns memcached's flags of the extension at an address, or 0 if it has none. */

@@ -27,7 +27,7 @@
  *
  * <pre>
  * records: the bytes of an entry
- *   shared  Record Extension
+ *   shared  Record Extension KeyClass Origin
  *   own     ProvisionalMark
  *
  * index: finds the record of a key
