@@ -90,6 +90,7 @@ public final class Change {
     int sizeBefore = UNKNOWN;
     int history;
     boolean isLoad;
+    boolean isFill;
     private long trailer;
 
     /**
@@ -101,6 +102,7 @@ public final class Change {
         this.cause = cause;
         this.db = db;
         isLoad = false;
+        isFill = false;
         trailer = 0;
         detailsLength = 0;
         history = AccessHistory.NONE;
@@ -229,6 +231,15 @@ public final class Change {
      */
     public boolean isLoad() {
         return isLoad;
+    }
+
+    /**
+     * Returns whether losing this change looks like an eviction: it stores a {@linkplain KeyClass#CACHE_ENTRY cache
+     * entry} under an absent key, or extends a cache entry's TTL. The change that removed the key's previous value must
+     * not be lost with it, or that value would return.
+     */
+    public boolean isFill() {
+        return isFill;
     }
 
     /** Makes a load count as any other change. The first sink may call this, before the journal gets the change. */

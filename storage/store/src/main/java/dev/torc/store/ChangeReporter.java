@@ -30,6 +30,9 @@ final class ChangeReporter {
 
     private boolean isLoad;
 
+    /** Whether the record that is about to be reported replaces no live value. */
+    private boolean wasAbsent;
+
     @Nullable KeyListener listener;
 
     @Nullable KeyListener observer;
@@ -63,10 +66,16 @@ final class ChangeReporter {
 
     /** Reports that a key without a record gets one. */
     void added(int db, Key key) {
+        wasAbsent = true;
         KeyListener to = observer;
         if (to != null) {
             to.added(db, key.address(), key.length());
         }
+    }
+
+    /** Reports that a key's record is being replaced. */
+    void overwriting(boolean isExpired) {
+        wasAbsent = isExpired;
     }
 
     /** Reports that a command wanted to read a key that does not exist. */
@@ -121,6 +130,7 @@ final class ChangeReporter {
 
     /** Counts a command's change and tells the key listeners. */
     private void count(int db, Key key) {
+        wasAbsent = false;
         partition.changes++;
         partition.noteChange(db, key);
         tell(db, key.hash(), key.address(), key.length(), Cause.COMMAND);
@@ -176,6 +186,7 @@ final class ChangeReporter {
     }
 
     private void reportSet(int db, Key key, long record, long value, int valueLength) {
+        boolean isNew = wasAbsent;
         count(db, key);
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
@@ -187,6 +198,7 @@ final class ChangeReporter {
             c.valueLength = valueLength;
             c.expireAtMs = Record.expireAtMs(record, layout);
             c.extension = Record.extension(record, layout);
+            c.isFill = isNew && isCacheEntry(db, record);
             if (c.type == Record.SORTED_SET && ShortScores.areIn(value)) {
                 reportWithDoubles(sink, c);
             } else {
@@ -195,8 +207,13 @@ final class ChangeReporter {
         }
     }
 
-    private static void reportWithDoubles(ChangeSink sink, Change sortedSet) {
+    private boolean isCacheEntry(int db, long record) {
+        return KeyClass.of(record) == KeyClass.CACHE_ENTRY
+                && db != keyspace.hidden()
+                && !keyspace.memory().isSpared(record);
+    }
 
+    private static void reportWithDoubles(ChangeSink sink, Change sortedSet) {
         long value = sortedSet.value;
         sortedSet.valueLength += ShortScores.savedBytes(value);
         try (NativeBuffer widened = NativeBuffer.confined(sortedSet.valueLength)) {
@@ -238,6 +255,7 @@ final class ChangeReporter {
 
     /** Reports that a collection was changed: by a command, or because fields have expired. */
     void edit(int db, Key key, int type, int sizeBefore, Operations operations, Collection edited, Cause cause) {
+        wasAbsent = false;
         if (cause == Cause.COMMAND) {
             partition.changes += edited.countedChanges();
             partition.noteChange(db, key);
@@ -262,14 +280,19 @@ final class ChangeReporter {
         }
     }
 
-    /** Reports that a command set a key's expiry time, or removed it by {@link Record#NEVER}. */
-    void setExpiry(int db, Key key, long expireAtMs) {
+    /**
+     * Reports that a command set or removed a record's expiry time.
+     *
+     * @param isExtended whether the record had an expiry time, and the new one is not earlier
+     */
+    void setExpiry(int db, Key key, long record, boolean isExtended) {
         count(db, key);
         sampled.changed(db, key);
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             Change c = describe(Effect.EXPIRE_AT, Cause.COMMAND, db, key.hash(), key.address(), key.length());
-            c.expireAtMs = expireAtMs;
+            c.expireAtMs = Record.expireAtMs(record);
+            c.isFill = isExtended && isCacheEntry(db, record);
             sink.changed(c);
         }
     }
@@ -297,15 +320,20 @@ final class ChangeReporter {
     void setExtension(int db, Key key, long extension) {
         count(db, key);
         sampled.changed(db, key);
-        number(db, key, extension);
+        reportExtension(db, key, extension, false);
     }
 
     /** Reports a key's extension only to the sink: the value is unchanged, so listeners need not know. */
     void number(int db, Key key, long extension) {
+        reportExtension(db, key, extension, true);
+    }
+
+    private void reportExtension(int db, Key key, long extension, boolean isFill) {
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             Change c = describe(Effect.EXTEND, Cause.COMMAND, db, key.hash(), key.address(), key.length());
             c.extension = extension;
+            c.isFill = isFill;
             sink.changed(c);
         }
     }
@@ -329,6 +357,10 @@ final class ChangeReporter {
 
     /** Reports that a key has an invalidated tag, so that the values which clients load for it are out of date. */
     void endedByTag(int db, long hash, long key, int length) {
+        ChangeSink sink = keyspace.sink();
+        if (sink != null) {
+            sink.foundInvalidated(hash);
+        }
         DeleteListener deletes = deleteListener;
         if (deletes != null && db != keyspace.hidden()) {
             deletes.endedByTag(db, hash, key, length);
@@ -377,6 +409,7 @@ final class ChangeReporter {
         c.effect = effect;
         c.cause = actual(cause);
         c.isLoad = isLoad;
+        c.isFill = false;
         c.db = keyspace.outer(db);
         c.hash = hash;
         c.key = keyAddress;

@@ -15,4 +15,7 @@ public interface ChangeSink {
      * not block, throw or call the store.
      */
     void changed(Change change);
+
+    /** Called when a key turns out to be absent because of an earlier {@link Change.Effect#INVALIDATE}. */
+    default void foundInvalidated(long hash) {}
 }

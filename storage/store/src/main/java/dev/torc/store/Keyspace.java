@@ -651,14 +651,21 @@ public final class Keyspace {
     private void connectSinks() {
         ChangeSink first = follower;
         ChangeSink second = journal;
-        sink = first == null
-                ? second
-                : second == null
-                        ? first
-                        : change -> {
-                            first.changed(change);
-                            second.changed(change);
-                        };
+        sink = first == null ? second : second == null ? first : new BothSinks(first, second);
+    }
+
+    private record BothSinks(ChangeSink first, ChangeSink second) implements ChangeSink {
+        @Override
+        public void changed(Change change) {
+            first.changed(change);
+            second.changed(change);
+        }
+
+        @Override
+        public void foundInvalidated(long hash) {
+            first.foundInvalidated(hash);
+            second.foundInvalidated(hash);
+        }
     }
 
     /** Returns the number of changes that commands have made. Needs no lock. */

@@ -589,9 +589,11 @@ public final class Partition extends PartitionCounters {
             long value = Memory.getLong(slot);
             long old = Index.record(value);
             boolean hadExpiry = Record.hasExpiry(old);
-            if (Record.isExpired(old, nowMs)) {
+            boolean isExpired = Record.isExpired(old, nowMs);
+            if (isExpired) {
                 stats.expired++;
             }
+            reporter.overwriting(isExpired);
             if (offered == 0
                     && !index.isOwed(value)
                     && !LargeCollections.isLarge(old)
@@ -680,6 +682,7 @@ public final class Partition extends PartitionCounters {
         boolean had = Record.hasExpiry(record);
         boolean has = expireAtMs != Record.NEVER;
         long layout = Record.layout(record);
+        boolean isExtended = had && has && expireAtMs >= Record.expireAtMs(record, layout);
         long target = record;
         if (index.isOwed(key.hash(), record) || !Record.setExpiryInPlace(record, layout, expireAtMs)) {
             target = rewrite(db, key, record, Record.valueLength(layout), expireAtMs, 0);
@@ -694,7 +697,7 @@ public final class Partition extends PartitionCounters {
             index.noteExpiry(key.hash(), expireAtMs);
             crawler.noteExpiry(expireAtMs);
         }
-        reporter.setExpiry(db, key, expireAtMs);
+        reporter.setExpiry(db, key, target, isExtended);
         return target;
     }
 
