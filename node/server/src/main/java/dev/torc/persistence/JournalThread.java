@@ -2,10 +2,12 @@ package dev.torc.persistence;
 
 import dev.torc.journal.Journal;
 import dev.torc.transport.thread.Joining;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 
-/** The thread that writes the journal to disk. */
+/** The thread that writes the journal to disk, and the one that syncs it. */
 final class JournalThread {
     /** The longest wait after recent work, because {@code afterRound} may have clients to release. */
     private static final long WAIT_MAX_NS = 50_000_000;
@@ -17,6 +19,8 @@ final class JournalThread {
     private final Runnable afterRound;
     private final Logger log;
     private final Thread thread = Thread.ofPlatform().name("torc-journal").unstarted(this::run);
+    private final ExecutorService syncer = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("torc-journal-sync").daemon().factory());
     private volatile boolean stopped;
 
     /** Remembers a wake-up during a round, where waiting for a lock could consume the thread's permit. */
@@ -30,6 +34,7 @@ final class JournalThread {
     }
 
     void start() {
+        driven.syncOn(syncer);
         thread.start();
     }
 
@@ -64,8 +69,8 @@ final class JournalThread {
             if (waitNs != Long.MAX_VALUE) {
                 busyNs = nowNs;
             }
-            if (waitNs > 0) {
-                boolean isIdle = !woken && nowNs - busyNs >= IDLE_NS;
+            if (waitNs > 0 && !woken) {
+                boolean isIdle = nowNs - busyNs >= IDLE_NS;
                 LockSupport.parkNanos(this, isIdle ? IDLE_NS : Math.min(waitNs, WAIT_MAX_NS));
             }
         }
@@ -76,5 +81,7 @@ final class JournalThread {
         stopped = true;
         wake();
         Joining.await(thread);
+        driven.syncOn(Runnable::run);
+        syncer.shutdown();
     }
 }

@@ -5,6 +5,11 @@ import dev.torc.memory.PageHeap;
 import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * there. After <b>a failed sync</b> it is unknown which pages are on the disk, and the system may have dropped them. So
  * the file is given up, and everything that was not synced is written again, from the ring to another file.
  *
+ * <p><b>Syncs</b> run on another thread, so that replies which wait for a write do not wait for the disk too. At most
+ * one is under way, and it ends before its file is closed or repaired.
+ *
  * <p><b>Epochs.</b> A file's header contains the epochs up to its first frame. So each epoch begins a new file, whose
  * header is synced before any frame is written. The file is created at once, even if no frame follows.
  */
@@ -33,6 +41,9 @@ final class DiskWriter implements FrameKeeper {
     private static final long SECOND_NS = 1_000_000_000;
     private static final long RETRY_NS = 200_000_000;
 
+    /** A sync of the frames before a position, which end at an offset of the file. */
+    private record Sync(long position, long fileBytes, CompletableFuture<?> done) {}
+
     private final PageHeap pages;
     private final Ring ring;
     private final LargeFrames large;
@@ -41,6 +52,8 @@ final class DiskWriter implements FrameKeeper {
     private final JournalSettings settings;
     private final Supplier<EpochTable> epochs;
     private final LongConsumer onSynced;
+    private final Executor syncer;
+    private final Runnable wake;
     private final long header;
     private final long buffer;
 
@@ -56,6 +69,7 @@ final class DiskWriter implements FrameKeeper {
     private long syncedFileBytes;
     private boolean cutNeeded;
     private boolean fileGivenUp;
+    private @Nullable Sync syncing;
 
     /** The epochs in the headers on the disk. */
     private volatile EpochTable headed;
@@ -75,6 +89,9 @@ final class DiskWriter implements FrameKeeper {
     /** Frames before this position must be synced soon, whatever the policy, because somebody waits for them. */
     private volatile long wanted;
 
+    /** Frames before this position must be written immediately, because replies wait for them. */
+    private final AtomicLong awaited = new AtomicLong();
+
     private volatile long failures;
     private volatile long bytesWritten;
     private long retryAtNs;
@@ -90,7 +107,9 @@ final class DiskWriter implements FrameKeeper {
             long start,
             EpochTable headed,
             Supplier<EpochTable> epochs,
-            LongConsumer onSynced) {
+            LongConsumer onSynced,
+            Executor syncer,
+            Runnable wake) {
         this.pages = pages;
         this.ring = ring;
         this.large = large;
@@ -100,6 +119,8 @@ final class DiskWriter implements FrameKeeper {
         this.headed = headed;
         this.epochs = epochs;
         this.onSynced = onSynced;
+        this.syncer = syncer;
+        this.wake = wake;
         policy = settings.fsync();
         header = pages.allocate(1);
         buffer = pages.allocateBytes(BUFFER);
@@ -145,6 +166,15 @@ final class DiskWriter implements FrameKeeper {
         wanted = Math.max(wanted, position);
     }
 
+    /** Requests that everything before a position is handed to the kernel without a pause. */
+    void awaited(long position) {
+        awaited.accumulateAndGet(position, Math::max);
+    }
+
+    boolean isAwaited() {
+        return written < Math.min(awaited.get(), ring.claimed());
+    }
+
     /** Notes that a snapshot contains everything before a position. */
     void releasable(long position) {
         releasable = position;
@@ -164,10 +194,18 @@ final class DiskWriter implements FrameKeeper {
             return false;
         }
         try {
+            boolean worked = endSyncIfDone();
             repair();
-            boolean worked = writeAll(nowNs);
-            if (written > synced && (refusing || syncIsDue(nowNs))) {
+            long before = written;
+            worked |= writeAll(nowNs);
+            if (written > before && awaited.get() > before) {
+                onSynced.accept(synced);
+            }
+            if (written > synced && (refusing || isAlways())) {
                 sync();
+                worked = true;
+            } else if (written > synced && syncing == null && syncIsDue(nowNs)) {
+                beginSync(syncer, nowNs);
                 worked = true;
             }
             refusal = "";
@@ -187,7 +225,7 @@ final class DiskWriter implements FrameKeeper {
         if (!refusal.isEmpty()) {
             return retryAtNs;
         }
-        if (written == synced) {
+        if (written == synced || syncing != null) {
             return Long.MAX_VALUE;
         }
         if (synced < wanted || large.isRoomAwaited()) {
@@ -206,12 +244,10 @@ final class DiskWriter implements FrameKeeper {
     }
 
     private boolean syncIsDue(long nowNs) {
-        boolean due = switch (policy) {
-            case ALWAYS -> true;
-            case EVERYSEC -> nowNs - unsyncedSinceNs >= SECOND_NS;
-            case NO -> false;
-        };
-        return due || synced < wanted || large.isRoomAwaited() || written - synced >= ring.size() / 4;
+        return policy == FsyncPolicy.EVERYSEC && nowNs - unsyncedSinceNs >= SECOND_NS
+                || synced < wanted
+                || large.isRoomAwaited()
+                || written - synced >= ring.size() / 4;
     }
 
     private boolean writeAll(long nowNs) throws IOException {
@@ -226,6 +262,7 @@ final class DiskWriter implements FrameKeeper {
             if (written == end) {
                 break; // this was the requested file
             }
+            target.usePageCache(isAwaited());
             long run = ring.run(written, Math.min(end, nextEpochAt), WRITE_MAX);
             if (run > 0) {
                 write(target, ring.address(written), run);
@@ -237,8 +274,9 @@ final class DiskWriter implements FrameKeeper {
                 large.taken(written, reference);
                 written += Frame.LARGE_SPAN;
             }
-            if (written - synced >= ring.size() / 4) {
-                sync();
+            endSyncIfDone();
+            if (syncing == null && written - synced >= ring.size() / 4) {
+                beginSync(syncer, nowNs);
             }
         }
         return written > start;
@@ -307,15 +345,55 @@ final class DiskWriter implements FrameKeeper {
         return created;
     }
 
+    /** Syncs all written frames on this thread. */
     private void sync() throws IOException {
-        StorageFile current = file;
-        if (current != null) {
-            fileGivenUp = true;
-            current.sync();
-            fileGivenUp = false;
-            syncedFileBytes = fileBytes;
+        endSync();
+        if (written > synced) {
+            beginSync(Runnable::run, unsyncedSinceNs);
         }
-        synced = written;
+    }
+
+    private void beginSync(Executor executor, long nowNs) throws IOException {
+        StorageFile current = Objects.requireNonNull(file);
+        CompletableFuture<?> done = CompletableFuture.runAsync(() -> syncUnchecked(current), executor);
+        syncing = new Sync(written, fileBytes, done);
+        unsyncedSinceNs = nowNs;
+        if (!endSyncIfDone()) {
+            var _ = done.whenComplete((_, _) -> wake.run());
+        }
+    }
+
+    private static void syncUnchecked(StorageFile file) {
+        try {
+            file.sync();
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private boolean endSyncIfDone() throws IOException {
+        boolean isDone = syncing != null && syncing.done.isDone();
+        if (isDone) {
+            endSync();
+        }
+        return isDone;
+    }
+
+    /** Waits for the sync that is under way, if there is one, and reports its position. */
+    private void endSync() throws IOException {
+        Sync ended = syncing;
+        if (ended == null) {
+            return;
+        }
+        syncing = null;
+        try {
+            ended.done.join();
+        } catch (CompletionException e) {
+            fileGivenUp = true;
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        }
+        syncedFileBytes = ended.fileBytes;
+        synced = ended.position;
         ring.synced(synced);
         long oldest = ring.oldest();
         large.settle(synced, oldest, oldest < start ? settings.largeKeptMax() : 0, Long.MAX_VALUE);
@@ -339,6 +417,7 @@ final class DiskWriter implements FrameKeeper {
                 current.close();
             }
         } else if (cutNeeded) {
+            endSync();
             current.truncate(fileBytes);
             cutNeeded = false;
         }
@@ -363,6 +442,9 @@ final class DiskWriter implements FrameKeeper {
     @Override
     public void close() throws IOException {
         try {
+            if (syncing != null) {
+                syncing.done.handle((_, _) -> true).join();
+            }
             if (file != null) {
                 file.close();
             }

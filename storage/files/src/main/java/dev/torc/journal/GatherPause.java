@@ -2,7 +2,7 @@ package dev.torc.journal;
 
 /**
  * The pause between two writes to disk under load. Frames that gather meanwhile take one system call, whose cost hardly
- * depends on their size. A killed process loses what has gathered.
+ * depends on their size. A killed process loses what has gathered, so a reply that waits for a frame ends the pause.
  *
  * <p>Pauses below 8 ms would cost the journal's thread a fifth more processor time.
  *

@@ -5,6 +5,7 @@ import dev.torc.storage.Storage;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 
 /**
@@ -45,6 +46,7 @@ public final class Journal implements AutoCloseable {
     private volatile FrameKeeper keeper;
     private volatile FsyncPolicy policy;
     private volatile EpochTable epochs;
+    private volatile Executor syncer = Runnable::run;
 
     /** The word in the ring that each replica's appender takes over, or 0. Guarded by this object's monitor. */
     private long replicaWord;
@@ -90,7 +92,7 @@ public final class Journal implements AutoCloseable {
      * @param storage must contain no other files with names like the journal's
      * @param check result of the scan; if the scan has read no file, the journal ignores existing files
      * @param wake called when the thread of {@link #runOnce} waits and has something to do; by any thread
-     * @param onSynced called by that thread with each new synced position
+     * @param onSynced called by that thread with the synced position, after each sync and each {@link #writeSoon}
      */
     public static Journal open(
             Storage storage, JournalSettings settings, JournalCheck check, Runnable wake, LongConsumer onSynced)
@@ -117,7 +119,18 @@ public final class Journal implements AutoCloseable {
     private void writeTo(Storage storage, List<LogSegment> files, EpochTable headed) throws IOException {
         segments = new Segments(storage, files);
         DiskWriter disk = new DiskWriter(
-                ring, large, storage, segments, settings, pages, keeper.written(), headed, this::epochs, onSynced);
+                ring,
+                large,
+                storage,
+                segments,
+                settings,
+                pages,
+                keeper.written(),
+                headed,
+                this::epochs,
+                onSynced,
+                task -> syncer.execute(task),
+                wake);
         disk.policy(policy);
         keeper = disk;
     }
@@ -238,6 +251,13 @@ public final class Journal implements AutoCloseable {
     // ---- the journal's thread
 
     /**
+     * Sets who syncs files while {@link #runOnce} continues to write. By default, {@code runOnce} syncs them itself.
+     */
+    public void syncOn(Executor executor) {
+        syncer = executor;
+    }
+
+    /**
      * Writes, syncs and retries, as far as something is due.
      *
      * @param nowNs monotonic time
@@ -250,6 +270,9 @@ public final class Journal implements AutoCloseable {
         boolean worked = current.runOnce(nowNs);
         if (!current.refusal().isEmpty()) {
             return Math.max(1, current.nextDueNs() - nowNs);
+        }
+        if (current instanceof DiskWriter disk && disk.isAwaited()) {
+            return worked ? 0 : COMMIT_WAIT_NS;
         }
         if (worked && current instanceof DiskWriter disk) {
             return disk.isAlways() ? 0 : pause.after(disk.bytesWritten() - before);
@@ -366,6 +389,17 @@ public final class Journal implements AutoCloseable {
     public void syncSoon(long position) {
         if (keeper instanceof DiskWriter disk) {
             disk.wanted(position);
+            wake.run();
+        }
+    }
+
+    /**
+     * Requests that all frames before a position are handed to the kernel now, so that they survive this process.
+     * {@link #writtenPosition} tells when it is done.
+     */
+    public void writeSoon(long position) {
+        if (keeper instanceof DiskWriter disk) {
+            disk.awaited(position);
             wake.run();
         }
     }

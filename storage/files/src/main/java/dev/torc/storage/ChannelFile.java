@@ -14,7 +14,7 @@ final class ChannelFile implements StorageFile {
      * A single system call writes at most this many bytes. For longer writes the system may use larger pages in its
      * cache, and then each byte costs several times as much.
      */
-    private static final long WRITE_MAX = 128 << 10;
+    static final int WRITE_MAX = 128 << 10;
 
     private final FileChannel channel;
 
@@ -25,6 +25,10 @@ final class ChannelFile implements StorageFile {
     @Override
     public long append(long address, long length) throws IOException {
         return channel.write(view(address, Math.min(length, WRITE_MAX)));
+    }
+
+    int write(ByteBuffer bytes, long offset) throws IOException {
+        return channel.write(bytes, offset);
     }
 
     @Override

@@ -25,6 +25,7 @@ class DirectFile implements StorageFile {
 
     private long base;
     private int filled;
+    private boolean usesPageCache;
 
     /**
      * @param direct the open, empty file; its writes must be aligned to {@value Storage#BLOCK} bytes in the file and in
@@ -53,9 +54,16 @@ class DirectFile implements StorageFile {
         }
     }
 
+    /** Writes stay whole blocks, so that the kernel never reads a block that a direct write has left uncached. */
+    @Override
+    public void usePageCache(boolean isWanted) {
+        usesPageCache = isWanted;
+    }
+
     @Override
     public long append(long address, long length) throws IOException {
-        int taken = (int) Math.min(length, view.capacity() - filled);
+        int room = usesPageCache ? Math.min(view.capacity(), ChannelFile.WRITE_MAX) : view.capacity();
+        int taken = (int) Math.min(length, room - filled);
         range.copy(address, buffer + filled, taken);
         int end = filled + taken;
         int padded = end + Storage.BLOCK - 1 & -Storage.BLOCK;
@@ -71,7 +79,7 @@ class DirectFile implements StorageFile {
 
     /** Writes whole blocks, possibly fewer than given, and returns the number of bytes written. */
     int write(ByteBuffer blocks, long offset) throws IOException {
-        return direct.write(blocks, offset);
+        return usesPageCache ? plain.write(blocks, offset) : direct.write(blocks, offset);
     }
 
     /** Removes whole blocks from the buffer after its first {@code end} bytes were written to the file. */

@@ -25,6 +25,12 @@ public interface StorageFile extends Closeable {
     }
 
     /**
+     * Makes later appends return as soon as the kernel has their bytes, even if the file was opened to bypass the page
+     * cache.
+     */
+    default void usePageCache(boolean isWanted) {}
+
+    /**
      * Reads bytes from position {@code offset} of the file.
      *
      * @return the number of bytes read, less than {@code length} only at the end of the file
@@ -38,7 +44,7 @@ public interface StorageFile extends Closeable {
 
     /**
      * Makes sure that all bytes written so far survive a crash of the machine. After a failure it is unknown which of
-     * them are on the disk. A second call may then succeed although they are not.
+     * them are on the disk. A second call may then succeed although they are not. Another thread may append meanwhile.
      */
     void sync() throws IOException;
 
