@@ -92,9 +92,7 @@ final class LiveJournal {
     private void opened(Journal next) {
         journal = next;
         itsSink = new JournalSink(
-                next,
-                new RecentWrites(keyspace),
-                () -> server.replication().gate().guardsReads());
+                next, keyspace, () -> server.replication().gate().guardsReads());
         backpressure.journalOpens();
         startThread(next);
     }
@@ -122,7 +120,7 @@ final class LiveJournal {
         keyspace.runAllLocked(() -> {
             current.beginEpoch(epoch);
             if (itsSink != null) {
-                itsSink.recentWrites().clear();
+                itsSink.beginEpoch();
                 if (sink == null) {
                     itsSink.resume();
                 }

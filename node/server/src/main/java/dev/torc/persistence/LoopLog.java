@@ -19,6 +19,9 @@ public final class LoopLog implements WriteLog {
     /** Where the newest change ends that a reply of this turn tells of. */
     private long seen = Long.MIN_VALUE;
 
+    /** Where the newest change ends that must survive once this turn's replies are sent. */
+    private long promised = Long.MIN_VALUE;
+
     /** The sink of the open group, or null. Under a group without keys, which holds no lock, the sink may change. */
     private @Nullable JournalSink grouping;
 
@@ -86,7 +89,50 @@ public final class LoopLog implements WriteLog {
         JournalSink sink = grouping;
         grouping = null;
         if (sink != null) {
-            sink.endGroup();
+            wroteUpTo(sink.endGroup());
+        }
+    }
+
+    @Override
+    public void wrote(long hash) {
+        JournalSink sink = live.sink();
+        if (sink != null) {
+            wroteUpTo(sink.lastLastingChange(hash));
+        }
+    }
+
+    @Override
+    public void wroteUpTo(long position) {
+        promised = Math.max(promised, position);
+    }
+
+    @Override
+    public void wroteAfterAll() {
+        wroteUpTo(endOfAll());
+    }
+
+    /** Begins a client's turn, and returns the {@link #replyPosition}. */
+    public long beginTurn() {
+        promised = Long.MIN_VALUE;
+        return replyPosition();
+    }
+
+    /** Returns where the changes end that this turn's writes promise to their client, or {@link Long#MIN_VALUE}. */
+    public long promised() {
+        return promised == Long.MIN_VALUE ? promised : Math.min(promised, endOfAll());
+    }
+
+    /** Whether the changes before a position survive this process, or there are no files to survive in. */
+    public boolean isWritten(long position) {
+        JournalSink sink = live.sink();
+        return sink == null || live.directory() == null || sink.journal().writtenPosition() >= position;
+    }
+
+    /** Requests that the changes before a position are {@linkplain #isWritten written} now. */
+    public void writeSoon(long position) {
+        JournalSink sink = live.sink();
+        if (sink != null) {
+            sink.journal().writeSoon(position);
         }
     }
 
@@ -136,7 +182,7 @@ public final class LoopLog implements WriteLog {
     public void saw(long hash) {
         JournalSink sink = live.sink();
         if (sink != null) {
-            seen = Math.max(seen, sink.recentWrites().lastChange(hash));
+            seen = Math.max(seen, sink.lastChange(hash));
         }
     }
 

@@ -89,7 +89,8 @@ public final class ReplicationSettings extends SettingGroup {
                 own("replica-ack-timeout", "Timeout for min-replicas-to-ack, in milliseconds"), 5000, 1, INT_MAX);
         replicasConfirm = choice(
                 own("replicas-confirm", "Which replies wait for in-sync replicas"),
-                "invalidations",
+                "auto",
+                "auto",
                 "none",
                 "invalidations",
                 "deletes",

@@ -8,19 +8,24 @@ import dev.torc.settings.ChoiceSetting;
 import dev.torc.settings.PatternsSetting;
 
 /**
- * Decides whether the replies of a client's turn wait for the {@link Successors}, by the kinds of its writes. A write
- * without effect counts too: a replica may still have the key that it did not find. One per event loop.
+ * Applies {@code replicas-confirm} to a client's turn: decides by the kinds of its writes whether its replies wait for
+ * the {@link Successors}. A write without effect counts too, because a replica may still have the key that it did not
+ * find. One per event loop.
  */
 public final class TurnWrites {
     private static final StateKey<Call, TurnWrites> KEY = new StateKey<>(TurnWrites::new);
 
+    private final ServerState server;
     private final ChoiceSetting confirmed;
     private final PatternsSetting replicated;
 
     /** The first of the turn's kinds, in the order of {@link WriteKind}. */
     private WriteKind first = WriteKind.NONE;
 
+    private boolean hasAnnouncement;
+
     private TurnWrites(Call call) {
+        this.server = call.server();
         this.confirmed = call.server().settings().replication.replicasConfirm;
         this.replicated = call.server().settings().regions.replicated;
     }
@@ -45,10 +50,26 @@ public final class TurnWrites {
         }
     }
 
-    /** Ends a client's turn, and returns whether its replies wait. */
+    /** Notes that a transaction or script has published a message, which may tell subscribers of its writes. */
+    public void addAnnouncement() {
+        hasAnnouncement = true;
+    }
+
+    /** Whether subscribers may rely on the turn's writes, so that none of them is a fill. Ask before {@link #end}. */
+    public boolean areAnnounced() {
+        return hasAnnouncement && first != WriteKind.NONE;
+    }
+
+    /** Whether every write except a fill waits, whatever its kind. */
+    public boolean confirmsAllButFills() {
+        return server.cluster() != null && is("auto");
+    }
+
+    /** Ends a client's turn, and returns whether its replies wait for all changes so far. */
     public boolean end(Client client) {
         WriteKind kind = first;
         first = WriteKind.NONE;
+        hasAnnouncement = false;
         return switch (kind) {
             case INVALIDATION -> !is("none");
             case DELETE -> is("deletes") || is("writes") || client.confirmsDeletes() && !is("none");

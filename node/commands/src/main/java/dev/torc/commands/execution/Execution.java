@@ -369,6 +369,9 @@ final class Execution {
             client.lastWrite(log.endPosition());
             boolean hasDeletedShielded = shieldedBefore >= 0 && ShieldedDeletes.count() != shieldedBefore;
             written.add(hasDeletedShielded ? WriteKind.INVALIDATION : spec.writeKind());
+            if (spec.writeKind() != WriteKind.NONE && !call.isWaiting()) {
+                tellWhatWasWritten(spec);
+            }
         }
         if (log.guardsReads()) {
             tellWhatWasSeen(spec);
@@ -426,6 +429,29 @@ final class Execution {
     private void runAgain(CommandSpec spec, CommandHandler handler, Locking locking, long hash) {
         if (!server.pause().holds(call.client(), spec, true, call.nowMs())) {
             lockAndRun(spec, handler, locking, hash);
+        }
+    }
+
+    /** Notes what the reply of a blocked command waits for, after another client's command has run it. */
+    void wasServed(CommandSpec spec, long position) {
+        written.add(spec.writeKind());
+        if (spec.writeKind() != WriteKind.NONE) {
+            log.wroteUpTo(position);
+        }
+    }
+
+    /** A write without effect counts too, because it relies on the change that made it so. */
+    private void tellWhatWasWritten(CommandSpec spec) {
+        if (registry.locking(spec) == Locking.KEY) {
+            log.wrote(call.key().hash());
+            return;
+        }
+        KeyPositions keys = call.keys(spec);
+        if (keys.count() == 0) {
+            log.wroteAfterAll();
+        }
+        for (int i = 0; i < keys.count(); i++) {
+            log.wrote(call.hash(keys.position(i)));
         }
     }
 

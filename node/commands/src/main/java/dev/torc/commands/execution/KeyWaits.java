@@ -6,7 +6,6 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.KeyWaiting;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
@@ -197,7 +196,7 @@ public final class KeyWaits implements KeyWaiting {
                     served.reply().writeTo(call.reply().output());
                     position = served.position();
                     client.lastWrite(position);
-                    TurnWrites.of(call).add(command.spec.writeKind());
+                    execution.wasServed(command.spec, position);
                 }
                 case Outcome.Refused refused -> {
                     execution.refuse(command, refused.error().text());

@@ -1,6 +1,7 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -8,15 +9,16 @@ import dev.torc.persistence.LoopLog;
 import dev.torc.server.session.ReplyHolds.Hold;
 import dev.torc.transport.EventLoop;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The turns of one loop whose replies wait for the disk ({@code appendfsync always}) or for replicas
- * ({@link dev.torc.commands.call.environment.ReplyGate}), in the order of their positions. Those that wait for the
- * {@link Successors} too have a queue of their own, so that they hold up no other.
+ * The turns of one loop whose replies wait for the journal or for replicas. Each {@link Need} has a queue of its own,
+ * so that a stalled replica holds up no reply that needs only the journal.
  */
 public final class HeldReplies {
     private static final StateKey<ServerState, List<HeldReplies>> ALL =
@@ -24,20 +26,32 @@ public final class HeldReplies {
 
     /** What a reply waits for. */
     enum Need {
-        /** It acknowledges a write. */
+        /** It acknowledges a write, which {@code appendfsync always} or the {@link ReplyGate} may delay. */
         GATE,
-        /** It acknowledges a write that a failover must not lose. */
+        /** It acknowledges a write that must also survive this process. */
+        JOURNAL,
+        /** It acknowledges a write that must also survive a failover. */
         SUCCESSORS,
         /** It only shows another's write, so it may go even when this primary can acknowledge none. */
         COMMIT
     }
 
+    private static final Need[] NEEDS = Need.values();
+
     private final ServerState server;
     private final EventLoop loop;
     private final LoopLog log;
-    private final ArrayDeque<Hold> writers = new ArrayDeque<>();
-    private final ArrayDeque<Hold> forSuccessors = new ArrayDeque<>();
-    private final ArrayDeque<Hold> readers = new ArrayDeque<>();
+    private final List<ArrayDeque<Hold>> queues =
+            Arrays.stream(NEEDS).map(_ -> new ArrayDeque<Hold>()).toList();
+    private final Runnable release = this::release;
+    private final Runnable askJournal = this::askJournal;
+
+    /** Whether {@link #release} is due on the loop. */
+    private final AtomicBoolean isReleasing = new AtomicBoolean();
+
+    /** The position that the journal is asked for after this turn of the loop, or {@link Long#MIN_VALUE}. */
+    private long unwritten = Long.MIN_VALUE;
+
     private volatile boolean any;
 
     /** When the first session was last seen waiting for this server's own disk. */
@@ -61,21 +75,15 @@ public final class HeldReplies {
         return server.states().get(ALL).stream().anyMatch(held -> held.any);
     }
 
-    /**
-     * Asks the successors for all changes so far, also those of other loops. Returns the position to wait for, or
-     * {@link Long#MIN_VALUE} if replies may go.
-     */
-    long askSuccessors() {
-        long end = log.endOfAll();
-        if (end == Long.MIN_VALUE) {
-            return end;
+    /** Returns a position if a reply must wait for the successors to have it, or else {@link Long#MIN_VALUE}. */
+    long ifUnconfirmed(long position) {
+        if (position == Long.MIN_VALUE || !successors().have(position)) {
+            return position;
         }
-        if (mayGo(end, Need.SUCCESSORS)) {
-            successors().replied(end);
-            return Long.MIN_VALUE;
+        if (position >= log.endPosition()) { // an older position is that of a fill
+            successors().replied(position);
         }
-        successors().ask(end);
-        return end;
+        return Long.MIN_VALUE;
     }
 
     private Successors successors() {
@@ -85,7 +93,8 @@ public final class HeldReplies {
     private boolean mayGo(long position, Need need) {
         return switch (need) {
             case GATE -> log.mayTellOf(position);
-            case SUCCESSORS -> successors().have(position) && log.mayTellOf(position);
+            case JOURNAL -> log.isWritten(position) && log.mayTellOf(position);
+            case SUCCESSORS -> successors().have(position) && mayGo(position, Need.JOURNAL);
             case COMMIT ->
                 server.replication().gate().isSafe(position) && log.hasReadLeases() || log.mayTellOf(position);
         };
@@ -93,19 +102,38 @@ public final class HeldReplies {
 
     /** Holds a turn's replies until {@link Hold#position} is safe. */
     void add(Hold hold, Need need) {
-        (need == Need.GATE ? writers : need == Need.COMMIT ? readers : forSuccessors).add(hold);
+        long position = hold.position();
+        queues.get(need.ordinal()).add(hold);
         any = true;
-        // Whoever moves the position sets it, then looks whether any wait; here it is the other way round.
-        if (mayGo(hold.position(), need)) {
-            loop.execute(this::release);
+        if (need == Need.SUCCESSORS) {
+            successors().ask(position);
         }
+        if ((need == Need.SUCCESSORS || need == Need.JOURNAL) && !log.isWritten(position)) {
+            if (unwritten == Long.MIN_VALUE) {
+                loop.execute(askJournal);
+            }
+            unwritten = Math.max(unwritten, position);
+        }
+        // Whoever moves the position sets it, then looks whether any wait; here it is the other way round.
+        if (mayGo(position, need)) {
+            moved();
+        }
+    }
+
+    /** Runs after the loop has served all ready connections, so that their changes share one write. */
+    private void askJournal() {
+        log.writeSoon(unwritten);
+        if (log.isWritten(unwritten)) {
+            moved(); // the journal did not know that a reply waits
+        }
+        unwritten = Long.MIN_VALUE;
     }
 
     /** Called when more of the journal is safe; from any thread. */
     void moved() {
-        if (any) {
+        if (any && !isReleasing.getAndSet(true)) {
             try {
-                loop.execute(this::release);
+                loop.execute(release);
             } catch (RejectedExecutionException e) {
                 any = false; // the loop has ended, and its sessions with it
             }
@@ -114,10 +142,14 @@ public final class HeldReplies {
 
     /** Releases the sessions whose replies may go; on the loop. */
     void release() {
-        release(writers, Need.GATE);
-        release(forSuccessors, Need.SUCCESSORS);
-        release(readers, Need.COMMIT);
-        any = !writers.isEmpty() || !forSuccessors.isEmpty() || !readers.isEmpty();
+        isReleasing.set(false);
+        boolean remain = false;
+        for (Need need : NEEDS) {
+            ArrayDeque<Hold> queue = queues.get(need.ordinal());
+            release(queue, need);
+            remain |= !queue.isEmpty();
+        }
+        any = remain;
     }
 
     private void release(ArrayDeque<Hold> queue, Need need) {
@@ -143,7 +175,7 @@ public final class HeldReplies {
      */
     private boolean isUnconfirmed(Hold hold) {
         long nowNs = server.nanoTime();
-        if (!log.isSynced(hold.position())) {
+        if (!log.isSynced(hold.position()) || !log.isWritten(hold.position())) {
             diskLateNs = nowNs;
         }
         long timeoutNs = log.replyTimeoutNs();

@@ -56,10 +56,10 @@ final class PushWriter {
         if (session.context.fence.isNeeded()) {
             ArrayDeque<Fence> queue = fences == null ? new ArrayDeque<>() : fences;
             fences = queue;
-            CompletableFuture<?> passed = session.context.fence.pass();
+            CompletableFuture<Boolean> passed = session.context.fence.pass();
             if (queue.isEmpty() || queue.getLast().passed != passed) {
                 queue.add(new Fence(output.mark(), passed));
-                var _ = passed.thenRun(this::liftFences);
+                var _ = passed.thenAccept(session::closeUnlessCommitted).thenRun(this::liftFences);
             }
         }
         message.writeTo(output, client.protocol());

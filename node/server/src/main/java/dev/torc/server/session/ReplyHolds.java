@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The turns of one session whose replies wait in {@link HeldReplies}, oldest first. There are several only while the
- * session <i>runs ahead</i>: with local reads it keeps executing requests, so that each of them waits for one round
- * trip to the replicas, and not for those of earlier turns too.
+ * session <i>runs ahead</i>: it keeps executing requests, so that each of them waits for one round trip to the
+ * replicas, and not for those of earlier turns too.
  */
 final class ReplyHolds {
     private static final int TURNS_MAX = 256;

@@ -1,5 +1,6 @@
 package dev.torc.server.session;
 
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
@@ -8,6 +9,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
+import dev.torc.persistence.LoopLog;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
@@ -244,35 +246,61 @@ class Session implements ConnectionHandler, ClientConnection {
 
     /** Runs complete requests within the turn's budget. Returns the bytes that are done with. */
     private int run(long address, int length) {
-        long before = context.log.replyPosition();
+        long before = context.log.beginTurn();
         long answersBefore = client.commands();
         long elsewhere = goOn();
         int done = execute(address, length);
         long after = Math.max(context.log.replyPosition(), elsewhere);
         moreToRun |= client.isStopped();
-        long seen = context.log.takeUnsafeSeen();
         // A blocked command may have been served in an earlier turn of this same loop.
         boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE) && !context.log.mayTellOf(after);
-        long copied = context.writes.end(client) ? context.held.askSuccessors() : Long.MIN_VALUE;
-        long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
-        // Any command may evict. A replica that was held for that would wait for its own acknowledgement, and a
-        // session link must have its reply when this turn ends.
-        if (until > Long.MIN_VALUE && !broken && !client.replica() && !isSuperseded) {
-            holds = holds == null ? new ReplyHolds(this) : holds;
-            long nowNs = context.server.nanoTime(); // the turn may have begun before a long script
-            ReplyHolds.Hold hold = holds.add(turnOffset, answersBefore, until, nowNs);
-            held = true;
-            boolean onlyRead = !wroteUnsafe && context.log.hasReadLeases();
-            context.held.add(hold, copied > Long.MIN_VALUE ? Need.SUCCESSORS : onlyRead ? Need.COMMIT : Need.GATE);
-        }
+        holdReplies(wroteUnsafe ? after : Long.MIN_VALUE, answersBefore);
         if (context.misses.any()) {
             holdOutputUntil(context.misses.tellPrimary());
         }
         if (context.keyspaceReads.takeAny()) {
-            holdOutputUntil(context.fence.pass());
+            holdOutputUntil(context.fence.pass().thenAccept(this::closeUnlessCommitted));
         }
         pushes.replied();
         return done;
+    }
+
+    /**
+     * Holds this turn's replies until the changes that they acknowledge or show are safe.
+     *
+     * @param gated where its own changes end, if the disk or the gate delays them; otherwise {@link Long#MIN_VALUE}
+     */
+    private void holdReplies(long gated, long answersBefore) {
+        LoopLog log = context.log;
+        TurnWrites writes = context.writes;
+        if (writes.areAnnounced()) {
+            log.wroteAfterAll();
+        }
+        long promised = log.promised();
+        long confirmed = writes.end(client)
+                ? log.endOfAll()
+                : promised > Long.MIN_VALUE && writes.confirmsAllButFills() ? promised : Long.MIN_VALUE;
+        long unconfirmed = context.held.ifUnconfirmed(confirmed);
+        long unwritten = promised > Long.MIN_VALUE && !log.isWritten(promised) ? promised : Long.MIN_VALUE;
+        long until = Math.max(Math.max(log.takeUnsafeSeen(), gated), Math.max(unconfirmed, unwritten));
+        // Any command may evict. A replica that was held for that would wait for its own acknowledgement, and a
+        // session link must have its reply when this turn ends.
+        if (until == Long.MIN_VALUE || broken || client.replica() || isSuperseded) {
+            return;
+        }
+        Need need;
+        if (unconfirmed > Long.MIN_VALUE) {
+            need = Need.SUCCESSORS;
+        } else if (unwritten > Long.MIN_VALUE) {
+            need = Need.JOURNAL;
+        } else {
+            need = gated == Long.MIN_VALUE && log.hasReadLeases() ? Need.COMMIT : Need.GATE;
+        }
+        holds = holds == null ? new ReplyHolds(this) : holds;
+        long nowNs = context.server.nanoTime(); // the turn may have begun before a long script
+        ReplyHolds.Hold hold = holds.add(turnOffset, answersBefore, until, nowNs);
+        held = true;
+        context.held.add(hold, need);
     }
 
     private void holdOutputUntil(CompletableFuture<?> told) {
@@ -285,6 +313,13 @@ class Session implements ConnectionHandler, ClientConnection {
         }));
     }
 
+    /** Takes the result of a {@link CommitFence} that part of the output waits for. */
+    void closeUnlessCommitted(boolean isCommitted) {
+        if (!isCommitted && !broken) {
+            breakOff("its output tells of writes that too few replicas have confirmed");
+        }
+    }
+
     boolean holdsReplies() {
         return held || outputHolds > 0 || pushes.holdsReplies();
     }
@@ -294,8 +329,7 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     private boolean mayRunAhead() {
-        return context.log.hasReadLeases()
-                && Objects.requireNonNull(holds).hasRoom()
+        return Objects.requireNonNull(holds).hasRoom()
                 && !client.isStopped()
                 && !(connection instanceof HostedSession host && host.hasUnreportedState());
     }

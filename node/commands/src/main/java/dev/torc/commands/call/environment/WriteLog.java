@@ -44,6 +44,15 @@ public interface WriteLog {
 
     void endGroup();
 
+    /** Notes a write to a key. Unless it is a fill, its reply waits until the key's current state cannot be lost. */
+    default void wrote(long hash) {}
+
+    /** Notes a write whose reply waits until the changes before a position cannot be lost. */
+    default void wroteUpTo(long position) {}
+
+    /** Notes a write that may depend on any change so far. */
+    default void wroteAfterAll() {}
+
     /** Whether replies may only show changes that are safe. Then {@link #saw} must be called. */
     default boolean guardsReads() {
         return false;

@@ -27,7 +27,8 @@ public enum WriteKind {
         if (keys.stream().anyMatch(key -> key.has(KeyFlag.DELETE))) {
             return DELETE;
         }
-        // FETCH counts as a write because it grants leases.
-        return keys.stream().anyMatch(key -> key.has(KeyFlag.UPDATE) || key.has(KeyFlag.INSERT)) ? CHANGE : NONE;
+        // FETCH counts as a write because it grants leases. Redis declares the keys of XREADGROUP read-only.
+        boolean changes = keys.stream().anyMatch(key -> key.has(KeyFlag.UPDATE) || key.has(KeyFlag.INSERT));
+        return changes || spec.in(AclCategory.STREAM) ? CHANGE : NONE;
     }
 }

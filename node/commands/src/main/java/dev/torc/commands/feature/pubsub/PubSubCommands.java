@@ -6,6 +6,7 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.MemoryNeed;
+import dev.torc.commands.call.TurnWrites;
 import dev.torc.heap.SharedHeap;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
@@ -117,6 +118,9 @@ public final class PubSubCommands {
         Message message = Message.of(call.bytes(1), call.address(2), call.length(2));
         int receivers = toShard ? pubSub.publishToShard(message) : pubSub.publish(message);
         pubSub.relay(message, toShard);
+        if (call.client().inExec()) {
+            TurnWrites.of(call).addAnnouncement();
+        }
         call.reply().integer(receivers);
     }
 
