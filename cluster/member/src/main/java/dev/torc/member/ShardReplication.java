@@ -137,6 +137,11 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
+    public boolean confirmsWrites() {
+        return replication.confirmsWrites();
+    }
+
+    @Override
     public void serveReadsUntil(long deadlineNanos, long wallMillis) {
         replication.readUntil(clocks.toServer(deadlineNanos), wallMillis);
     }

@@ -48,11 +48,6 @@ record ShardSlots(MovingSlots slots, boolean encrypted) implements SlotTransfers
     }
 
     @Override
-    public long confirmedOffset() {
-        return slots.confirmedOffset();
-    }
-
-    @Override
     public Progress progress(Move move) {
         LeavingSlots.Progress now = slots.leaving().progress(move.id());
         Stage stage = switch (now.stage()) {

@@ -169,6 +169,7 @@ public final class ClusterRole {
         if (order.empty) {
             empty();
         }
+        inSync.beginEpoch();
         beginToLead();
         isBeginning = true;
         if (server.settings().replication.minReplicasToAck.intValue() > 0) {
@@ -342,9 +343,17 @@ public final class ClusterRole {
         }
     }
 
-    /** Names the processes of the replicas that a manager may promote. Invalidations wait for them. */
+    /** Names the processes of the replicas that a manager may promote. Confirmed writes wait for them. */
     public void listInSync(List<String> processes) {
         inSync.list(processes);
+    }
+
+    /** Returns whether {@code replicas-confirm} covers at least all writes but fills. */
+    public boolean confirmsWrites() {
+        return switch (server.settings().replication.replicasConfirm.choice()) {
+            case "none", "invalidations", "deletes" -> false;
+            default -> true;
+        };
     }
 
     /** Returns whether each replica that a manager may promote has the journal up to a position. */

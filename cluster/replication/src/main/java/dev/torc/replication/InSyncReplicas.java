@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas that keep up, and so could be promoted. In a cluster the lease lists them, and the primary takes a
- * replica off that list within a second if it lags. Elsewhere all linked replicas count, except those that have owed an
- * answer for half a second to a second. So no reply waits long for a replica that is down or slow. Thread-safe.
+ * The replicas that keep up, and so could be promoted. In a cluster, the primary's in-sync list decides who counts.
+ * Elsewhere all linked replicas count, except those that have owed an answer for half a second to a second, so that no
+ * reply waits long for a replica that is down or slow. Thread-safe.
  */
 final class InSyncReplicas implements Successors {
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -31,6 +31,12 @@ final class InSyncReplicas implements Successors {
 
     /** The processes that the lease may list, or null outside of a cluster. */
     private volatile @Nullable List<String> listed;
+
+    /**
+     * In a cluster, the highest position of this epoch that all listed replicas have had. It never falls, because a
+     * replica cannot be promoted before it has what was confirmed without it.
+     */
+    private volatile long confirmed;
 
     /** The highest asked position that they are known to have. */
     private volatile long answered;
@@ -50,8 +56,26 @@ final class InSyncReplicas implements Successors {
         this.nextWarningNs = new AtomicLong(dueSinceNs);
     }
 
-    void list(List<String> processes) {
+    synchronized void list(List<String> processes) {
         listed = List.copyOf(processes);
+        confirm();
+    }
+
+    synchronized void beginEpoch() {
+        confirmed = 0;
+    }
+
+    /** Synchronized, so that no position is confirmed by a list that has been replaced. */
+    private synchronized void confirm() {
+        List<String> processes = listed;
+        if (processes == null || processes.isEmpty()) {
+            return;
+        }
+        long position = Long.MAX_VALUE;
+        for (int i = 0; i < processes.size(); i++) {
+            position = Math.min(position, connectedReplicas.reachedBy(processes.get(i), false));
+        }
+        confirmed = Math.max(confirmed, position);
     }
 
     @Override
@@ -67,6 +91,7 @@ final class InSyncReplicas implements Successors {
 
     /** Called when a replica has connected, disconnected or acknowledged. */
     void progress() {
+        confirm();
         long position = asked.get();
         if (position != answered && have(position)) {
             answered = position;
@@ -95,12 +120,7 @@ final class InSyncReplicas implements Successors {
     public boolean have(long position) {
         List<String> processes = listed;
         if (processes != null) {
-            for (int i = 0; i < processes.size(); i++) {
-                if (connectedReplicas.reachedBy(processes.get(i), false) < position) {
-                    return false;
-                }
-            }
-            return true;
+            return position <= confirmed || processes.isEmpty();
         }
         for (ConnectedReplica replica : connectedReplicas.all()) {
             long applied = replica.applied();
@@ -121,7 +141,7 @@ final class InSyncReplicas implements Successors {
         long nextNs = nextWarningNs.get();
         if (nowNs - nextNs >= 0 && nextWarningNs.compareAndSet(nextNs, nowNs + WARNING_PAUSE_NS)) {
             server.log()
-                    .warn("No replica is keeping up, so invalidations are acknowledged without one. They may be"
+                    .warn("No replica is keeping up, so writes are acknowledged without one. They may be"
                             + " lost if this server fails");
         }
     }

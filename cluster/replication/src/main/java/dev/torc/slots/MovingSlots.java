@@ -66,7 +66,6 @@ public final class MovingSlots implements AutoCloseable {
 
     private final FrozenSlots frozen;
     private final LeavingSlots leaving;
-    private volatile long confirmedOffset;
 
     /** The frozen slots of each fetch that is about to end. */
     private final Map<SlotFetch, FrozenSlots.Hold> coming = new HashMap<>();
@@ -238,11 +237,6 @@ public final class MovingSlots implements AutoCloseable {
         role.listInSync(processes);
     }
 
-    /** Returns the journal position before which all confirmed changes lie, or 0 if there are none. */
-    public long confirmedOffset() {
-        return confirmedOffset;
-    }
-
     // ---- what fetches ask
 
     /** Returns all slots that the shard has or fetches. */
@@ -265,11 +259,6 @@ public final class MovingSlots implements AutoCloseable {
     /** Called when a fetch reaches a step. A test may end the process there. */
     void reached(String step) {
         steps.accept(step);
-    }
-
-    /** Notes that all changes before a position of this server's journal were confirmed. */
-    void confirmed(long position) {
-        confirmedOffset = position;
     }
 
     @Override

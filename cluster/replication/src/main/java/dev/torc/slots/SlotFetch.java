@@ -427,7 +427,6 @@ final class SlotFetch implements Runnable {
             }
             LockSupport.parkNanos(this, SAFE_WAIT_NS);
         }
-        home.confirmed(position);
         home.reached("target-safe");
         say(reached, number, out);
         home.reached("target-confirmed");

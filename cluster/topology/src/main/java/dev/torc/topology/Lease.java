@@ -8,8 +8,7 @@ import java.util.List;
  *
  * @param epoch epoch of this primary
  * @param primary the primary's process, not only its node
- * @param acks number of replicas that must have a write before it is acknowledged; with 0, listed replicas still lag at
- *     most a second
+ * @param acks number of replicas that must have a write before it is acknowledged; with 0, the list may be empty
  * @param reached journal offset of the primary one renewal earlier
  * @param inSync processes of replicas that may be promoted
  * @param runsMillis how long the lease runs from each renewal; managers wait accordingly

@@ -79,6 +79,9 @@ public interface ShardControl {
     /** Lets replies to writes wait until each of these processes has the write. */
     void requireAcknowledgements(List<String> processes);
 
+    /** Returns whether all writes but fills wait for the replicas of {@link SlotTransfers#confirmWith}. */
+    boolean confirmsWrites();
+
     /**
      * Lets reads be served until a deadline, which is checked on both clocks. Until then a primary also gives its
      * replicas {@link Watermark}s, except while slots are frozen for a move.

@@ -88,14 +88,8 @@ public interface SlotTransfers {
     /** Ends all fetches and holds, and stops deletions, because this node no longer leads. */
     void rest();
 
-    /** Sets the replicas that must have a position before this node confirms it as a move's target. */
+    /** Sets the replicas that must have a position before this node confirms it, to a move's source or a client. */
     void confirmWith(List<String> processes);
-
-    /**
-     * Returns the offset of this node's journal that replicas must have reached to have everything that this node
-     * confirmed as a move's target, or 0 if it confirmed nothing.
-     */
-    long confirmedOffset();
 
     /** Returns the progress of a move from this shard, or {@link Progress#NONE} if nobody fetches it. */
     Progress progress(Move move);

@@ -376,7 +376,7 @@ final class ReplicaSender implements AutoCloseable {
         } else if (sentCommit == Long.MAX_VALUE) {
             sentCommit = -1;
         }
-        boolean acknowledge = asked || connectedReplicas.wantAcknowledgements();
+        boolean acknowledge = asked || busy || connectedReplicas.wantAcknowledgements();
         out.send(MessageType.HEARTBEAT, acknowledge, forDisk, epoch, body.address(), body.length());
         body.clear();
         long pingSeconds = server.settings().replication.pingPeriod.longValue();

@@ -246,8 +246,7 @@ final class ShardGuard {
                 .map(replica -> probes.pulseSince(replica, clocks.nanos() - timing.renewalNanos()))
                 .filter(pulse -> pulse != null && pulse.upstream() != Upstream.HEARD)
                 .count();
-        return lease.acks() > 0
-                && apart > lease.acks()
+        return apart > Math.max(1, lease.acks())
                 && lease.inSync().stream().anyMatch(replica -> sees(replica, Upstream.SILENT));
     }
 
@@ -303,7 +302,12 @@ final class ShardGuard {
             enter(State.HEALTHY, choice.lease());
         } else if (succession.isStuck() && shard.state() != Shard.State.REVIEW) {
             enter(State.REVIEW, lease);
-            draft.add(id + " needs a review", draft.topology().with(shard.in(Shard.State.REVIEW)));
+            draft.add(
+                    id + " needs a decision, because no running node is known to have all confirmed writes. Start "
+                            + Node.idOf(lease.primary())
+                            + " or an in-sync replica, or accept the loss with: torc cluster"
+                            + " continue " + id,
+                    draft.topology().with(shard.in(Shard.State.REVIEW)));
         }
     }
 

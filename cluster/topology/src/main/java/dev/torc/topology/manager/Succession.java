@@ -21,15 +21,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>a listed replica that runs: each one has what was promised; the longest journal first, or the one that was
  *       asked for;
  *   <li>the last primary itself, if it runs but lost its lease;
- *   <li>if the last primary's process has ended: a replica that came back, and has all that the primary had when it
- *       answered last, but is not listed yet;
- *   <li>if all listed processes have ended, and later ones of their nodes run: the longest journal of the shard. A
- *       restarted process may have lost data, so whoever has more goes first, listed or not. If that one has less than
- *       the lease said that the primary had, members that do not answer may have more: they are waited for, without end
- *       where writes wait for replicas;
- *   <li>if some of them do not come back in time: the longest journal, if it goes as far as the lease said that the
- *       primary's did. Not where writes wait for replicas: there the missing one may be the only one to have them all;
- *   <li>otherwise nobody, until the missing come back or somebody decides.
+ *   <li>with {@code min-replicas-to-ack}, if the last primary's process has ended: the next process of a listed
+ *       replica, if it has all that the primary had since;
+ *   <li>if the primary and all listed processes have ended, and later ones of their nodes run: the longest journal of
+ *       the shard. If these nodes have less than the lease says that the primary had, they have lost data. One of them
+ *       then leads only if all other members answer and have no more;
+ *   <li>otherwise nobody, until the missing come back, or an operator or {@code --lost-data} decides.
  * </ol>
  *
  * <p>A node that loads its files is not missing. If it may have the longest journal, it is waited for, and the time
@@ -131,8 +128,9 @@ final class Succession {
         if (longest != null && hasAllOfThePrimary(longest)) {
             return grant(longest, "it had everything, though it was not listed yet");
         }
-        if (!awaitsLoading() && longest != null && allRestarted() && !mayBeExceeded(longest)) {
-            return grant(longest, "all were restarted and its journal is the longest");
+        Pulse restarted = longest != null && !awaitsLoading() && allRestarted() ? afterRestart(longest) : null;
+        if (restarted != null) {
+            return grant(restarted, "all were restarted and its journal is the longest");
         }
         if (longest != null && request != null && request.kind() == Request.Kind.CONTINUE) {
             return grant(longest, "as requested");
@@ -143,9 +141,6 @@ final class Succession {
         if (longest == null || !isPatienceOver()) {
             return null;
         }
-        if (lease.acks() == 0 && hasWhatTheLeaseSays(longest)) {
-            return grant(longest, "others did not come back in time");
-        }
         return switch (plan.nobodyLeft()) {
             case REVIEW -> null;
             case CONTINUE -> grant(longest, "nobody in sync is left");
@@ -153,7 +148,7 @@ final class Succession {
         };
     }
 
-    /** Where writes wait for replicas, one can stay listed although it has deleted its data for a full sync. */
+    /** A replica can still be listed although it has deleted its data for a full sync. */
     private boolean hasDiscardedData(Pulse pulse) {
         return pulse.dataOf().isEmpty() && pulse.offset() == 0 && lease.reached() > 0;
     }
@@ -210,37 +205,45 @@ final class Succession {
     }
 
     /**
-     * Whether an unlisted replica has every write that was acknowledged, as far as the shard promises. Where writes
-     * wait for replicas, the primary has acknowledged none since a listed process ended. So its next process has them
-     * all if it has what the primary had later. Otherwise the primary must have answered so shortly before its end that
-     * a listed replica might lack as much.
+     * Whether the next process of a listed replica has every acknowledged write. With {@code min-replicas-to-ack}, the
+     * primary has acknowledged none since the listed process ended, so what the primary had later is enough.
      */
     private boolean hasAllOfThePrimary(Pulse replica) {
         Probes.LastWord last = probes.lastWordOf(lease.primary());
-        if (last == null
-                || last.pulse().leads() != lease.epoch()
-                || replica.journalEpoch() < lease.epoch()
-                || replica.offset() < last.pulse().offset()) {
-            return false;
-        }
-        if (lease.acks() == 0) {
-            return last.endedNanos() - last.askedNanos() <= timing.maxLagNanos();
-        }
-        String node = Node.idOf(replica.process());
-        return lease.inSync().stream().anyMatch(process -> Node.idOf(process).equals(node))
-                && last.askedNanos() >= probes.startedNanos(node);
+        return lease.acks() > 0
+                && last != null
+                && last.pulse().leads() == lease.epoch()
+                && replica.journalEpoch() >= lease.epoch()
+                && replica.offset() >= last.pulse().offset()
+                && isNamed(replica)
+                && last.askedNanos() >= probes.startedNanos(Node.idOf(replica.process()));
     }
 
-    private boolean hasWhatTheLeaseSays(Pulse longest) {
-        return longest.journalEpoch() >= lease.epoch() && longest.offset() >= lease.reached();
+    /** Whether the lease names a process of this node. */
+    private boolean isNamed(Pulse pulse) {
+        return Roster.isNeeded(Node.idOf(pulse.process()), lease);
     }
 
-    /** Whether a member that does not answer may have a longer journal. */
-    private boolean mayBeExceeded(Pulse longest) {
-        boolean waits = lease.acks() > 0 || !isPatienceOver();
-        return waits
-                && !hasWhatTheLeaseSays(longest)
-                && alive.size() < shard.members().size();
+    /** Returns who leads after the nodes that the lease names have restarted, or null if nobody can be trusted. */
+    private @Nullable Pulse afterRestart(Pulse longest) {
+        Pulse named = running.stream()
+                .filter(this::isNamed)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+        if (named == null) {
+            return null;
+        }
+        Pulse best = named.compareTo(longest) >= 0 ? named : longest;
+        boolean isOnlyChoice =
+                best.equals(named) && alive.size() == shard.members().size();
+        return hasWhatTheLeaseSays(named) || isOnlyChoice ? best : null;
+    }
+
+    /** A primary that ended before its first write has nothing of its own epoch. */
+    private boolean hasWhatTheLeaseSays(Pulse pulse) {
+        boolean wasPrimary = Node.idOf(pulse.process()).equals(Node.idOf(lease.primary()));
+        return pulse.offset() >= lease.reached()
+                && (pulse.journalEpoch() >= lease.epoch() || wasPrimary && pulse.offset() > 0);
     }
 
     private Choice grant(Pulse next, String reason) {
@@ -260,10 +263,10 @@ final class Succession {
     }
 
     /**
-     * Returns the processes that the new lease lists beside its primary. Where writes wait for replicas, all that were
-     * listed have every acknowledged write, and so has the last primary, whether they run now or not: should the new
-     * primary lose its data at once, they are waited for. Otherwise only processes that run are listed; the new primary
-     * waits for them, or removes them, before it acknowledges.
+     * Returns the processes that the new lease lists beside its primary. With {@code min-replicas-to-ack}, all that
+     * were listed have every acknowledged write, and so has the last primary, whether they run now or not: should the
+     * new primary lose its data at once, they are waited for. Otherwise only processes that run are listed; the new
+     * primary waits for them, or removes them, before it acknowledges.
      */
     private List<String> others(String next) {
         List<String> others = new ArrayList<>(lease.inSync());

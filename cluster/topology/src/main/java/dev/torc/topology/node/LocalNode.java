@@ -241,11 +241,27 @@ public final class LocalNode {
                 role instanceof PrimaryRole ? role.epoch() : 0,
                 control.epoch(),
                 control.offset(),
-                relation == Relation.KNOWN && clocks.nanos() - answeredNanos < 2 * timing.renewalNanos(),
+                isCoordinated(),
                 control.upstream(),
                 !topology().isFormed() && hasLoadedKeys.getAsBoolean() ? Pulse.STANDALONE : dataOf(),
                 role instanceof PrimaryRole primary ? primary.leaving() : Progress.NONE,
                 control.health());
+    }
+
+    private boolean isCoordinated() {
+        return relation == Relation.KNOWN && clocks.nanos() - answeredNanos < 2 * timing.renewalNanos();
+    }
+
+    /** Begins a handover if this process is a primary with a successor, because it is about to stop. */
+    public void resign() {
+        if (role instanceof PrimaryRole primary && isCoordinated()) {
+            primary.resign();
+        }
+    }
+
+    /** Returns whether this process is still a primary, and tries to hand over. */
+    public boolean isHandingOver() {
+        return role instanceof PrimaryRole primary && primary.isHandingOver();
     }
 
     private void handOver(long epoch, String successor, boolean appoints, int requestVersion) {

@@ -13,6 +13,7 @@ import dev.torc.topology.ShardControl.ReplicaProgress;
 import dev.torc.topology.SlotTransfers.Progress;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The same write carries the {@link InSyncList}. So a manager that takes the lease over by compare-and-set also has
  * the last list there is.
  *
- * <p>The deadline for replies is the earliest of the lease's end and the moment at which a listed replica has lagged
- * for too long. It is checked when a reply leaves: a thread, a process or a machine that stood still finds it passed.
+ * <p>The deadline for replies is the lease's end, unless the list has an earlier one. It is checked when a reply
+ * leaves: a thread, a process or a machine that stood still finds it passed.
  *
  * <p>Reads go on without a lease while no {@linkplain FailoverCandidates other node} can lead. So a primary whose lease
  * is about to end asks its replicas for that promise, and a successor keeps its own promise before it leads.
@@ -72,9 +73,6 @@ final class PrimaryRole implements Role {
     private long offsetAtRenewal;
     private @Nullable Handover handover;
 
-    /** The offset that replicas must have to be listed: slots that came from other shards just now hold old data. */
-    private long confirmedOffset;
-
     PrimaryRole(LocalNode node, String shard, Lease granted, int version) {
         this.node = node;
         this.control = node.control();
@@ -83,6 +81,8 @@ final class PrimaryRole implements Role {
         this.epoch = granted.epoch();
         this.beginsEmpty = granted.state() == State.HELD_EMPTY;
         this.version = version;
+        this.reached = granted.reached();
+        this.offsetAtRenewal = granted.reached();
         this.sleep = new SuspendDetector(node.clocks());
         this.fence = new RestoreFence(node.coordination(), shard, epoch, node::heardOfCoordination);
         this.promisedUntilNanos = endPromises(node, shard, granted);
@@ -131,7 +131,7 @@ final class PrimaryRole implements Role {
         leadIfAllowed(nowNanos);
         List<ReplicaProgress> connectedReplicas = leads ? control.connectedReplicas() : List.of();
         candidates.observe(node.replicasOf(shard), leads ? control.promises() : Map.of(), nowNanos);
-        confirmedOffset = node.transfers().confirmedOffset();
+        inSync.configure(control.confirmsWrites(), timing);
         inSync.want(node.acks());
         // The limit lets the other loops continue if managers never notice the stalled one.
         long stalledNanos = inSync.isAnyLagging(nowNanos) ? Math.min(control.stalledNanos(), timing.busyNanos()) : 0;
@@ -140,7 +140,6 @@ final class PrimaryRole implements Role {
                 connectedReplicas,
                 process -> InSyncList.isEligible(process, shard, inSync.listed(), node.topology())
                         && (inSync.isListed(process) || readLeases.allowsNewSuccessors()),
-                confirmedOffset,
                 nowNanos);
         if (!busy) {
             act(nowNanos);
@@ -177,9 +176,14 @@ final class PrimaryRole implements Role {
         } else if (handover != null && handover.isInVain(timing.renewalNanos(), now)) {
             handover = null;
             control.holdWrites(false);
-        } else if ((now >= renewNanos || inSync.wantsChange()) && mayWriteLease(now)) {
+        } else if ((now >= renewNanos || inSync.wantsChange()) && !yieldsToReplica() && mayWriteLease(now)) {
             renew(now);
         }
+    }
+
+    /** Lets the lease expire under an endless script, which managers do not notice if another event loop answers. */
+    private boolean yieldsToReplica() {
+        return control.scriptNanos() > timing.busyNanos() && !inSync.listed().isEmpty();
     }
 
     /** A primary that may have been deposed relies on compare-and-set, which proves nothing in a restored tree. */
@@ -202,12 +206,23 @@ final class PrimaryRole implements Role {
         }
     }
 
+    /** Begins to hand over to the listed replica that has the most, if there is one that stays in the shard. */
+    void resign() {
+        control.connectedReplicas().stream()
+                .filter(replica -> inSync.isListed(replica.process()))
+                .filter(replica -> !node.topology().isLeaving(Node.idOf(replica.process())))
+                .max(Comparator.comparingLong(ReplicaProgress::acknowledgedOffset)
+                        .thenComparingLong(ReplicaProgress::lastHeardNanos))
+                .ifPresent(replica -> handOver(replica.process(), true, -1));
+    }
+
+    boolean isHandingOver() {
+        return handover != null;
+    }
+
     private void renew(long now) {
         List<String> list = inSync.ask();
         openGates(now);
-        if (node.transfers().confirmedOffset() != confirmedOffset) {
-            return; // the next tick makes a list that counts the new offset
-        }
         long sentNanos = now;
         long sentWallMillis = node.clocks().wallMillis();
         Timing asked = node.timing();
@@ -221,6 +236,10 @@ final class PrimaryRole implements Role {
         long connection = node.coordination().connection();
         write(next, () -> {
             fence.leaseWrittenOn(connection);
+            if (list.isEmpty() && !inSync.listed().isEmpty()) {
+                node.log("No replica of " + shard + " is in sync, so this primary continues alone. Until one has caught"
+                        + " up, the shard cannot fail over");
+            }
             inSync.committed(list, next.acks());
             timing = asked;
             renewed(sentNanos, sentWallMillis);
@@ -251,7 +270,7 @@ final class PrimaryRole implements Role {
         leaseUntilWallMillis = sentWallMillis + timing.leaseNanos() / 1_000_000 + SuspendDetector.TOLERANCE_MILLIS;
         renewNanos = lastLeaseNanos + timing.renewalNanos();
         reached = offsetAtRenewal;
-        offsetAtRenewal = control.offset();
+        offsetAtRenewal = beginsEmpty && !leads ? 0 : control.offset();
         candidates.forgetUnseenSince(now - timing.recoveryNanos());
         leadIfAllowed(now);
     }
@@ -357,6 +376,7 @@ final class PrimaryRole implements Role {
         }
         control.requireAcknowledgements(inSync.required());
         node.transfers().confirmWith(List.copyOf(inSync.counted()));
+        inSync.countFrom(control.offset());
         long repliesUntil = node.isForeign() ? 0 : Math.min(leaseUntilNanos, inSync.deadlineNanos());
         control.acknowledgeUntil(repliesUntil, Math.min(leaseUntilWallMillis, sleep.wallMillisAt(repliesUntil, now)));
         // A primary that leaves asks for no promises, because they would hold its successor up.

@@ -3,7 +3,9 @@ package dev.torc.topology.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.topology.ShardControl.ReplicaProgress;
+import dev.torc.topology.Timing;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class InSyncListTest {
@@ -18,10 +20,69 @@ class InSyncListTest {
         return new InSyncList(1000 * MS, acks, List.of(listed), NOW);
     }
 
+    /** Returns the list that is wanted at a time, if no replica has confirmed anything since {@link #NOW}. */
+    private static List<String> wantedAfter(long millis, InSyncList list, String... connected) {
+        List<ReplicaProgress> stalled =
+                Stream.of(connected).map(process -> replica(process, 0)).toList();
+        list.observe(stalled, process -> true, NOW + millis * MS);
+        return list.ask();
+    }
+
+    @Test
+    void aNewReplicaIsListedOnlyWithAllThatWasWrittenBeforeItCounted() {
+        InSyncList list = list(0);
+        list.observe(List.of(replica("b.1", 100)), process -> true, NOW);
+        assertThat(list.counted()).containsExactly("b.1");
+        list.countFrom(101);
+        list.observe(List.of(replica("b.1", 100)), process -> true, NOW);
+        assertThat(list.wantsChange()).isFalse();
+
+        list.countFrom(200);
+        list.observe(List.of(new ReplicaProgress("b.1", 101, NOW, NOW)), process -> true, NOW);
+        assertThat(list.ask()).containsExactly("b.1");
+    }
+
+    @Test
+    void aNewReplicaThatStallsStopsCountingWithoutACommit() {
+        InSyncList list = list(0);
+        wantedAfter(0, list, "b.1");
+        list.countFrom(101);
+        assertThat(wantedAfter(300, list, "b.1")).isEmpty();
+        assertThat(list.counted()).isEmpty();
+    }
+
+    @Test
+    void theLastReplicaStaysForTheNodeTimeoutAndDelaysNoFill() {
+        InSyncList list = list(0, "b.1");
+        assertThat(wantedAfter(2900, list, "b.1")).containsExactly("b.1");
+        assertThat(list.deadlineNanos()).isEqualTo(Long.MAX_VALUE);
+        assertThat(wantedAfter(3100, list, "b.1")).isEmpty();
+    }
+
+    @Test
+    void replicasThatStallTogetherStayUntilTheManagersHaveHadTheirTurn() {
+        InSyncList list = list(0, "b.1", "c.1");
+        assertThat(wantedAfter(3000, list, "b.1", "c.1")).containsExactly("b.1", "c.1");
+        assertThat(wantedAfter(6900, list))
+                .as("the silent links have timed out")
+                .containsExactly("b.1", "c.1");
+        assertThat(wantedAfter(7100, list)).isEmpty();
+    }
+
+    @Test
+    void theLastReplicaLeavesSoonAfterItHasClosedItsLink() {
+        InSyncList list = list(0, "b.1");
+        wantedAfter(0, list, "b.1");
+        assertThat(wantedAfter(100, list)).as("it may reconnect").containsExactly("b.1");
+        assertThat(wantedAfter(400, list)).isEmpty();
+    }
+
     @Test
     void aNewReplicaCountsFromBeforeItIsListed() {
         InSyncList list = list(1);
-        list.observe(List.of(replica("b.1", 0)), process -> true, 0, NOW);
+        list.observe(List.of(replica("b.1", 0)), process -> true, NOW);
+        list.countFrom(100);
+        list.observe(List.of(replica("b.1", 0)), process -> true, NOW);
         assertThat(list.wantsChange()).isTrue();
         assertThat(list.ask()).containsExactly("b.1");
         assertThat(list.required()).containsExactly("b.1");
@@ -35,7 +96,7 @@ class InSyncListTest {
     @Test
     void aRemovedReplicaCountsUntilItsRemovalIsCommitted() {
         InSyncList list = list(1, "b.1", "c.1");
-        list.observe(List.of(replica("b.1", 0), replica("c.1", 900)), process -> true, 0, NOW);
+        list.observe(List.of(replica("b.1", 0), replica("c.1", 900)), process -> true, NOW);
         assertThat(list.ask()).containsExactly("b.1");
         assertThat(list.required()).containsExactly("b.1", "c.1");
         list.committed(List.of("b.1"), 1);
@@ -62,39 +123,43 @@ class InSyncListTest {
     }
 
     @Test
-    void repliesWaitForAReplicaThatLagsTooLong() {
+    void withoutConfirmationRepliesWaitForAReplicaThatLagsTooLong() {
         InSyncList list = list(0, "b.1", "c.1");
-        list.observe(List.of(replica("b.1", 10), replica("c.1", 700)), process -> true, 0, NOW);
+        list.configure(false, Timing.DEFAULT);
+        list.observe(List.of(replica("b.1", 10), replica("c.1", 700)), process -> true, NOW);
         assertThat(list.wantsChange()).isFalse();
         assertThat(list.deadlineNanos()).isEqualTo(NOW + 300 * MS);
         assertThat(list.required()).as("but for none that keeps up").isEmpty();
     }
 
     @Test
-    void aNewPrimaryWaitsForReplicasThatItHasNotHeardOf() {
+    void withoutConfirmationANewPrimaryWaitsForReplicasThatItHasNotHeardOf() {
         InSyncList list = list(0, "b.1");
-        list.observe(List.of(), process -> true, 0, NOW + 100 * MS);
+        list.configure(false, Timing.DEFAULT);
+        list.observe(List.of(), process -> true, NOW + 100 * MS);
         assertThat(list.deadlineNanos()).isZero();
-        list.observe(List.of(), process -> true, 0, NOW + 800 * MS);
+        list.observe(List.of(), process -> true, NOW + 800 * MS);
         assertThat(list.ask()).isEmpty();
     }
 
     @Test
     void theListNeverGetsShorterThanTheRequiredNumberOfReplicas() {
         InSyncList list = list(1, "b.1");
-        list.observe(List.of(), process -> true, 0, NOW + 5000 * MS);
+        list.observe(List.of(), process -> true, NOW + 5000 * MS);
         assertThat(list.wantsChange()).isFalse();
 
-        list.observe(List.of(replica("b.2", 0)), process -> true, 0, NOW + 5000 * MS);
+        list.observe(List.of(replica("b.2", 0)), process -> true, NOW + 5000 * MS);
         assertThat(list.wantsChange()).as("the lagging one").isFalse();
-        list.observe(List.of(replica("b.2", -5000)), process -> true, 0, NOW + 5000 * MS);
+        list.observe(List.of(replica("b.2", -5000)), process -> true, NOW + 5000 * MS);
+        list.countFrom(100);
+        list.observe(List.of(replica("b.2", -5000)), process -> true, NOW + 5000 * MS);
         assertThat(list.ask()).as("the node's next process takes its place").containsExactly("b.2");
     }
 
     @Test
     void onlyMembersOfTheShardAreListed() {
         InSyncList list = list(0);
-        list.observe(List.of(replica("stranger.1", 0)), process -> false, 0, NOW);
+        list.observe(List.of(replica("stranger.1", 0)), process -> false, NOW);
         assertThat(list.wantsChange()).isFalse();
     }
 }

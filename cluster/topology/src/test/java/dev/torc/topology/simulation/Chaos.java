@@ -1,6 +1,7 @@
 package dev.torc.topology.simulation;
 
 import static dev.torc.topology.simulation.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
@@ -45,6 +46,7 @@ final class Chaos {
         Timing timing = shape.nextInt(4) == 0 ? anyTiming(shape) : Timing.DEFAULT;
         World world = new World(seed, shards, replicas, acks, timing, trace);
         world.trace("world", shards + " shards, " + replicas + " replicas, writes wait for " + world.acks);
+        world.confirmsWrites = seed % 7 != 0;
         world.awaitWhole();
         int spares = shape.nextInt(3) == 0 ? 0 : 1 + replicas + shape.nextInt(3);
         if (seed % 8 == 0) { // a topology that needs patches, and some processes that know none
@@ -66,11 +68,18 @@ final class Chaos {
         }
         new Chaos(world).cause(2 + shape.nextInt(10));
         world.heal();
+        if (world.hasLostDisk || !world.confirmsWrites) {
+            // Only then may a shard need an operator although all of its nodes run.
+            world.run(12 * world.timing.nodeTimeoutNanos());
+            world.continueWaitingShards();
+        }
         world.useAllNodes();
         world.shareReplicas();
         world.awaitWhole();
         world.run(SECOND);
         world.invariants.checkHealed();
+        world.awaitConfirmedWrite(10 * SECOND);
+        assertThat(world.invariants.lostConfirmedWrites()).isZero();
         return new Result(
                 world.events.now(),
                 world.invariants.acknowledgedWrites(),

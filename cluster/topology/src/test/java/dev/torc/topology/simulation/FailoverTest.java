@@ -608,7 +608,7 @@ class FailoverTest {
 
     /**
      * All nodes that the lease lists have come back without their data. A new replica that is not listed yet has
-     * everything.
+     * everything, but only an operator may promote it.
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
@@ -634,6 +634,11 @@ class FailoverTest {
             }
             world.restart(primary);
             world.restart(replica);
+            world.await(
+                    "a review",
+                    40 * SECOND,
+                    () -> world.invariants.topology().shard(SHARD).state() == Shard.State.REVIEW);
+            world.continueWaitingShards();
             awaitWrite(world, 3 * SECOND);
             assertThat(world.primary(SHARD).id).isEqualTo("spare");
             assertThat(world.invariants.lostWrites()).isZero();

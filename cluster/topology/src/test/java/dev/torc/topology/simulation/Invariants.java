@@ -4,25 +4,28 @@ import dev.torc.topology.Lease;
 import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
+import dev.torc.topology.manager.Plan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Checks what must hold at every moment. The simulation reports every event that could break it. */
 final class Invariants {
     /**
-     * Writes may be lost only if they are at most this old: a second on a clock that is 5 % slow, plus the time of a
-     * message.
+     * Without confirmation, lost writes span at most this time: a second on a clock that is 5 % slow, plus the time of
+     * a message.
      */
     private static final long SPAN_NANOS = 1_060_000_000;
 
     /** A change that was acknowledged to a client. */
-    private record Write(int number, boolean clears, long acknowledgedNanos) {
+    private record Write(int number, boolean clears, boolean isConfirmed, long acknowledgedNanos) {
         boolean isIn(Contents.Value value) {
             return value.cleared() >= number || !clears && value.has(number);
         }
@@ -34,6 +37,13 @@ final class Invariants {
         long acknowledgedEpoch;
         Lease lease = new Lease(0, Lease.State.HELD, "nobody", 0, 0, List.of(), 3_000);
         boolean primaryWasInSync;
+
+        /** Whether the shard has had no lease yet, or none since a shard of its name was removed. */
+        boolean isUnused = true;
+
+        /** Whether an operator has accepted a loss, and no primary has led since. */
+        boolean isLossAccepted;
+
         String lastPrimary = "";
     }
 
@@ -46,6 +56,8 @@ final class Invariants {
     private Topology topology = Topology.EMPTY;
     private int acknowledgedWrites;
     private int lostWrites;
+    private int lostConfirmedWrites;
+    private int confirmedWrites;
     private int promotions;
     private int unansweredWrites;
     private int moves;
@@ -75,6 +87,10 @@ final class Invariants {
         wasRestored = true;
     }
 
+    void requested(String shard, Request request) {
+        history(shard).isLossAccepted |= request.kind() != Request.Kind.FAILOVER;
+    }
+
     Topology topology() {
         return topology;
     }
@@ -85,6 +101,15 @@ final class Invariants {
 
     int lostWrites() {
         return lostWrites;
+    }
+
+    /** Returns the number of acknowledged writes that were no fills. */
+    int confirmedWrites() {
+        return confirmedWrites;
+    }
+
+    int lostConfirmedWrites() {
+        return lostConfirmedWrites;
     }
 
     /** Returns the number of writes whose clients were told that the outcome is unknown. */
@@ -125,6 +150,7 @@ final class Invariants {
                 () -> "topology " + topology.epoch() + " is followed by " + next.epoch());
         Topology last = topology;
         topology = next;
+        last.shards().forEach(shard -> history(shard.id()).isUnused |= next.shard(shard.id()) == null);
         for (Shard shard : next.shards()) {
             Shard before = last.shard(shard.id());
             for (String replica : shard.replicas()) {
@@ -240,6 +266,8 @@ final class Invariants {
             history.primaryWasInSync =
                     last.inSync().contains(next.primary()) || last.primary().equals(next.primary());
             promotions++;
+            checkSuccessor(shard, last, next);
+            history.isUnused = false;
             history.lastPrimary = Node.idOf(last.primary());
             world.reached(CrashPoint.FAILOVER_COMMITTED, history.lastPrimary, Node.idOf(next.primary()));
         } else if (next.state() == Lease.State.RELEASED && !next.inSync().isEmpty()) {
@@ -254,6 +282,26 @@ final class Invariants {
             }
         }
         history.lease = next;
+    }
+
+    private boolean mayLoseData(String shard) {
+        return history(shard).isLossAccepted || world.plan.nobodyLeft() != Plan.NobodyLeft.REVIEW;
+    }
+
+    /** Checks that a node which the last lease does not name is promoted only if it has all that the primary has. */
+    private void checkSuccessor(String shard, Lease last, Lease next) {
+        String successor = Node.idOf(next.primary());
+        boolean isNamed = Stream.concat(Stream.of(last.primary()), last.inSync().stream())
+                .anyMatch(process -> Node.idOf(process).equals(successor));
+        boolean isNew = history(shard).isUnused;
+        if (isNamed || isNew || wasRestored || mayLoseData(shard)) {
+            return;
+        }
+        Journal primary = world.journal(Node.idOf(last.primary()));
+        Journal promoted = world.journal(successor);
+        check(
+                !world.runs(last.primary()) && primary != null && promoted != null && promoted.isAsNewAs(primary),
+                () -> next.primary() + " is promoted in " + shard + ", but is not in " + last);
     }
 
     private String shardOf(SimulatedNode node) {
@@ -272,6 +320,8 @@ final class Invariants {
                 epoch > history.ledEpoch,
                 () -> node + " leads " + shard + " in epoch " + epoch + " after " + history.ledEpoch);
         history.ledEpoch = epoch;
+        boolean mayLoseData = mayLoseData(shard);
+        history.isLossAccepted = false;
         Contents contents = node.replication.journal().contents();
         List<Write> lost = new ArrayList<>();
         for (int key = 0; key < Entry.KEYS; key++) {
@@ -286,16 +336,20 @@ final class Invariants {
             return;
         }
         lostWrites += lost.size();
+        lostConfirmedWrites += (int) lost.stream().filter(Write::isConfirmed).count();
         long first = lost.stream().mapToLong(Write::acknowledgedNanos).min().orElse(0);
         long last = lost.stream().mapToLong(Write::acknowledgedNanos).max().orElse(0);
         String what = node + " leads " + shard + " in epoch " + epoch + " without " + lost.size()
                 + " acknowledged writes from a span of " + (last - first) / 1_000_000 + " ms";
         world.trace("world", what);
         check(world.acks == 0, () -> what + ", though writes waited for replicas");
-        check(!history.primaryWasInSync || last - first <= SPAN_NANOS, () -> what + ", though it was in sync");
+        check(mayLoseData || lost.stream().noneMatch(Write::isConfirmed), () -> what + ", and not only fills");
+        check(
+                world.confirmsWrites || !history.primaryWasInSync || last - first <= SPAN_NANOS,
+                () -> what + ", though it was in sync");
     }
 
-    void acknowledged(SimulatedNode node, long epoch, Entry entry, boolean wasOwner) {
+    void acknowledged(SimulatedNode node, long epoch, Entry entry, boolean wasOwner, boolean isConfirmed) {
         String shard = shardOf(node);
         History history = history(shard);
         check(
@@ -309,7 +363,7 @@ final class Invariants {
             case Entry.Add add -> {
                 List<Write> writes = acknowledged.get(add.key());
                 if (writes.isEmpty() || !writes.getFirst().clears || writes.getFirst().number < add.number()) {
-                    writes.add(new Write(add.number(), false, now));
+                    writes.add(new Write(add.number(), false, isConfirmed, now));
                 }
                 world.readEverywhere(add.key());
             }
@@ -317,13 +371,14 @@ final class Invariants {
                 for (int key = 0; key < Entry.KEYS; key++) {
                     if ((clear.keys() >> key & 1) != 0) {
                         acknowledged.get(key).removeIf(write -> write.number < clear.number());
-                        acknowledged.get(key).addFirst(new Write(clear.number(), true, now));
+                        acknowledged.get(key).addFirst(new Write(clear.number(), true, isConfirmed, now));
                     }
                 }
             }
             case Entry.Put put -> throw new AssertionError("nobody asked for " + put);
         }
         acknowledgedWrites++;
+        confirmedWrites += isConfirmed ? 1 : 0;
         gateChanged(node);
         for (String member : topology.shardOf(node.id).members()) {
             SimulatedNode other = world.node(member);

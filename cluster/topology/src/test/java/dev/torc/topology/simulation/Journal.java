@@ -22,6 +22,10 @@ final class Journal {
         return length == 0 ? 0 : entries[length - 1].epoch();
     }
 
+    boolean isAsNewAs(Journal other) {
+        return lastEpoch() != other.lastEpoch() ? lastEpoch() > other.lastEpoch() : length >= other.length;
+    }
+
     Contents contents() {
         return contents;
     }

@@ -7,6 +7,7 @@ import dev.torc.topology.Topology.SlotRange;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,7 @@ final class Replication implements ShardControl {
     private static final long HEARTBEAT_NANOS = 250_000_000;
 
     /** @param wasOwner whether the shard really owned the slots when the change was made */
-    private record Reply(int offset, Entry entry, boolean wasOwner) {}
+    private record Reply(int offset, Entry entry, boolean wasOwner, boolean isConfirmed) {}
 
     /**
      * What a replica's question says about times.
@@ -115,15 +116,16 @@ final class Replication implements ShardControl {
 
     /** Returns whether the node answers a READONLY client about a key, as a replica. */
     boolean servesAsReplica(int key) {
-        return follows != 0 && mayRead() && Transfers.has(watermarkSlots, key);
+        return follows != 0 && !hasAbandonedFullSync && mayRead() && Transfers.has(watermarkSlots, key);
     }
 
     private boolean mayRead() {
         return !node.isStopped() && node.nanos() < readsUntilNanos && node.wallMillis() < readsUntilWallMillis;
     }
 
-    /** Called when the primary's process has ended and its connections are closed. */
+    /** Called when another process has ended and its connections are closed. */
     void connectionClosed(String from) {
+        connectedReplicas.keySet().removeIf(process -> Node.idOf(process).equals(from) && !world.runs(process));
         if (primary != null && primary.id().equals(from)) {
             fetch();
         }
@@ -162,11 +164,12 @@ final class Replication implements ShardControl {
     }
 
     /** Begins a client's write. Returns false if the node refuses it. */
-    boolean write(Entry.Change change) {
+    boolean write(Entry.Change change, boolean isFill) {
         if (leads == 0 || held || diskIsFull) {
             return false;
         }
-        Reply reply = new Reply(journal.length(), append(change), world.invariants.owns(node, change));
+        Reply reply = new Reply(
+                journal.length(), append(change), world.invariants.owns(node, change), confirmsWrites() && !isFill);
         replies.add(reply);
         acknowledge();
         return true;
@@ -192,17 +195,26 @@ final class Replication implements ShardControl {
     }
 
     private void acknowledge() {
-        while (!repliesStall && !replies.isEmpty() && isOpen() && requiredHave(replies.peek().offset + 1)) {
-            Reply reply = replies.remove();
-            world.invariants.acknowledged(node, leads, reply.entry, reply.wasOwner);
+        for (Iterator<Reply> waiting = replies.iterator(); !repliesStall && waiting.hasNext() && isOpen(); ) {
+            Reply reply = waiting.next();
+            int end = reply.offset + 1;
+            if (end <= leases.atHolders(connectedReplicas)
+                    && have(required, end)
+                    && (!reply.isConfirmed || have(node.transfers.successors(), end))) {
+                waiting.remove();
+                journal.sync(reply.isConfirmed ? end : 0);
+                world.invariants.acknowledged(node, leads, reply.entry, reply.wasOwner, reply.isConfirmed);
+            }
         }
     }
 
-    private boolean requiredHave(int offset) {
-        if (offset > leases.atHolders(connectedReplicas)) {
-            return false;
-        }
-        for (String process : required) {
+    @Override
+    public boolean confirmsWrites() {
+        return world.confirmsWrites;
+    }
+
+    private boolean have(List<String> processes, int offset) {
+        for (String process : processes) {
             ReplicaProgress connected = connectedReplicas.get(process);
             if (connected == null || connected.acknowledgedOffset() < offset) {
                 return false;

@@ -64,7 +64,6 @@ final class Transfers implements SlotTransfers {
     private boolean resting = true;
 
     private List<String> required = List.of();
-    private long confirmedOffset;
 
     Transfers(SimulatedNode node) {
         this.node = node;
@@ -134,7 +133,6 @@ final class Transfers implements SlotTransfers {
             held.clear();
             owned = List.of();
             resting = true;
-            confirmedOffset = 0;
         });
     }
 
@@ -145,9 +143,8 @@ final class Transfers implements SlotTransfers {
         required = processes;
     }
 
-    @Override
-    public long confirmedOffset() {
-        return confirmedOffset;
+    List<String> successors() {
+        return required;
     }
 
     private void ask(Incoming known) {
@@ -210,7 +207,6 @@ final class Transfers implements SlotTransfers {
         while (!known.unconfirmed.isEmpty() && known.unconfirmed.peek().offset <= everywhere) {
             Applied applied = known.unconfirmed.remove();
             known.confirmed = applied.position;
-            confirmedOffset = Math.max(confirmedOffset, applied.offset);
             journal().sync(applied.offset);
             for (String process : required) {
                 SimulatedNode replica = world.node(Node.idOf(process));

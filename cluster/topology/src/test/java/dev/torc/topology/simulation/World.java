@@ -38,6 +38,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,12 @@ final class World {
 
     /** Chooses the nodes that start as an older version, which neither reads nor writes patches. */
     Predicate<String> isOldVersion = id -> false;
+
+    /** Whether all writes but fills wait for the in-sync replicas, as they do by default. */
+    boolean confirmsWrites = true;
+
+    /** Whether a node has come back without its data. */
+    boolean hasLostDisk;
 
     /** Whether managers ask primaries to give their lease back, as older versions do, and never to appoint. */
     boolean asksToRelease;
@@ -218,12 +225,23 @@ final class World {
         boolean one = random.nextInt(15) == 0;
         writes++;
         node.replication.write(
-                all ? new Clear(keys, writes) : one ? new Clear(1 << key, writes) : new Add(key, writes));
+                all ? new Clear(keys, writes) : one ? new Clear(1 << key, writes) : new Add(key, writes),
+                !all && !one && writes % 3 == 0);
         readEverywhere(key);
     }
 
     @Nullable SimulatedNode node(String id) {
         return nodes.get(id);
+    }
+
+    /** Returns a node's journal, whether the node runs or not, or null if it is gone for good. */
+    @Nullable Journal journal(String id) {
+        return nodes.get(id) instanceof SimulatedNode node ? node.replication.journal() : disks.get(id);
+    }
+
+    boolean runs(String process) {
+        return nodes.get(Node.idOf(process)) instanceof SimulatedNode node
+                && node.local.process().equals(process);
     }
 
     SimulatedNode running(String id) {
@@ -366,7 +384,7 @@ final class World {
             for (SimulatedNode other : nodes.values()) {
                 network.send(id, other.id, () -> other.service.execute(() -> other.replication.connectionClosed(id)));
             }
-            long unsynced = acks > 0 ? -1 : random.nextLong(SECOND);
+            long unsynced = acks > 0 ? -1 : random.nextLong(confirmsWrites ? SECOND / 50 : SECOND);
             disks.put(id, node.replication.journal().survivor(node.nanos(), unsynced));
         }
     }
@@ -398,6 +416,7 @@ final class World {
             if (!member.equals(id) && copy != null && invariants.isComplete(shard.id(), copy)) {
                 trace("world", id + " loses its disk");
                 disks.put(id, new Journal());
+                hasLostDisk = true;
                 return true;
             }
         }
@@ -406,6 +425,7 @@ final class World {
 
     void request(String shard, Request request) {
         trace("world", request.toString());
+        invariants.requested(shard, request);
         coordination
                 .connect(Runnable::run)
                 .commit(List.of(new Change.Create(Paths.request(shard), request.encode())), outcome -> {});
@@ -619,6 +639,25 @@ final class World {
             attempt.run();
             events.runUntil(isDone, 10 * SECOND);
         }
+    }
+
+    /** Decides like an operator who has started all nodes: each shard that waits continues with its longest journal. */
+    void continueWaitingShards() {
+        for (Shard shard : invariants.topology().shards()) {
+            boolean allAnswer = shard.members().stream()
+                    .allMatch(id -> nodes.get(id) instanceof SimulatedNode node
+                            && !node.replication.health().isLoading());
+            if (shard.state() == Shard.State.REVIEW && allAnswer) {
+                request(shard.id(), new Request(Request.Kind.CONTINUE, ""));
+            }
+        }
+    }
+
+    /** Waits until a write that is no fill is acknowledged, or any write if none waits for replicas. */
+    void awaitConfirmedWrite(long withinNanos) {
+        IntSupplier count = confirmsWrites ? invariants::confirmedWrites : invariants::acknowledgedWrites;
+        int before = count.getAsInt();
+        await("a confirmed write", withinNanos, () -> count.getAsInt() > before);
     }
 
     void awaitWhole() {
