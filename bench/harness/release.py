@@ -7,7 +7,7 @@ import sys
 
 from .server import KINDS, ROOT, Kind, kinds
 
-LAST = "54cd8a84"
+LAST = "d086ca09"
 
 
 class Release(Kind):
