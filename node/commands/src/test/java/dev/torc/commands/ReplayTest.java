@@ -6,8 +6,10 @@ import dev.torc.commands.feature.server.DataDigest;
 import dev.torc.peers.Nightly;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.Extension;
 import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Origin;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ class ReplayTest {
     /** The event of a key that another region has deleted. */
     private static final char NO_VALUE = 2;
 
-    /** How many changes of the running command were outside of a group. */
+    /** How many changes of the running command were outside of a group, apart from marking a key as built. */
     private int ungrouped;
 
     @Nightly
@@ -50,7 +52,10 @@ class ReplayTest {
                 CommandFixture replica = new CommandFixture()) {
             origin.keyspace().sink(change -> {
                 heard.merge(change.cause(), 1, Integer::sum);
-                ungrouped += change.cause() == Change.Cause.COMMAND && !origin.isGrouping() ? 1 : 0;
+                boolean isOnlyOrigin = change.effect() == Change.Effect.EXTEND
+                        && Extension.originOf(change.extension()) == Origin.BUILT
+                        && !Extension.hasClientData(change.extension());
+                ungrouped += change.cause() == Change.Cause.COMMAND && !origin.isGrouping() && !isOnlyOrigin ? 1 : 0;
                 KeyGuard guard = KeyGuard.replace(null); // the running command's rights do not apply to the copy
                 ChangeReplay.apply(replica.keyspace(), change, new Key(), 0);
                 KeyGuard.replace(guard);

@@ -89,7 +89,7 @@ public final class EntryCheck implements AutoCloseable {
     }
 
     private void value(Change effect) {
-        int highest = effect.type() == Record.STRING ? Record.COPIED : Record.LARGE;
+        int highest = effect.type() == Record.STRING ? Record.KNOWN_ORIGIN : Record.LARGE;
         if (effect.encoding() > highest) {
             throw bad("encoding " + effect.encoding(), "0 to " + highest);
         }

@@ -155,7 +155,7 @@ public final class EntryPieces implements AutoCloseable {
         long key = Record.keyAddress(record, layout);
         whole.begin(Change.Effect.SET, Change.Cause.COMMAND, db, Slots.of(key, Record.keyLength(layout)))
                 .key(key, Record.keyLength(layout))
-                .value(Record.type(record), Record.encoding(record), address, length)
+                .value(Record.type(record), Record.effectEncoding(record), address, length)
                 .expireAtMs(Record.expireAtMs(record, layout))
                 .extension(Record.extension(record, layout));
         done = 0;

@@ -64,7 +64,7 @@ final class Copies implements Cut.Saver {
         int keyLength = Record.keyLength(layout);
         boolean isOffloaded = Record.isOffloaded(record);
         int valueLength = isOffloaded ? PLACE_BYTES : Record.storedLength(record);
-        int encoding = Record.encoding(record) | (Record.isCompressed(record) ? EntryFile.COMPRESSED : 0);
+        int encoding = Record.effectEncoding(record) | (Record.isCompressed(record) ? EntryFile.COMPRESSED : 0);
         long extension = Record.extension(record, layout);
         int extensionLength = Extension.length(extension);
         if (end + HEAD_BYTES + keyLength + valueLength + extensionLength > start + Block.BYTES) {

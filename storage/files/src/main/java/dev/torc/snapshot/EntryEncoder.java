@@ -88,7 +88,7 @@ final class EntryEncoder implements Encoder {
         return pieces.withoutValue(large.db(), record)
                 .value(
                         Record.type(record),
-                        Record.encoding(record) | EntryFile.COMPRESSED,
+                        Record.effectEncoding(record) | EntryFile.COMPRESSED,
                         Record.valueAddress(record),
                         Record.storedLength(record));
     }

@@ -17,9 +17,9 @@ import dev.torc.store.CollectionView;
 import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
 import dev.torc.store.OpaqueView;
+import dev.torc.store.Origin;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
-import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Slots;
@@ -179,8 +179,9 @@ public final class HeldValue implements AutoCloseable {
     }
 
     private void store(NativeBuffer string, long expireAtMs, long extension) {
-        partition.setExtended(
-                0, key, Record.STRING, 0, string.address(), (int) string.size(), expireAtMs, extension, 0);
+        int length = (int) string.size();
+        long assumed = Origin.assume(extension, string.address(), length, expireAtMs);
+        partition.setExtended(0, key, Record.STRING, 0, string.address(), length, expireAtMs, assumed, 0);
     }
 
     private void storeBuffer(long expireAtMs, long extension) {
@@ -266,7 +267,7 @@ public final class HeldValue implements AutoCloseable {
             int type = Record.type(record());
             payload = PayloadDialects.write(type, value.of(partition, record()), extension, dialect, leftOut);
         }
-        if (payload != null && !dialect.isTorc() && ProvisionalMark.hasOtherData(extensionAddress())) {
+        if (payload != null && !dialect.isTorc() && Extension.hasClientData(extensionAddress())) {
             leftOut.accept(EXTENSION);
         }
         return payload;
@@ -284,7 +285,7 @@ public final class HeldValue implements AutoCloseable {
             if (same == null) {
                 return read(value, Record.NEVER).type() == null ? payload : payload(dialect, leftOut);
             }
-            if (ProvisionalMark.hasOtherData(value.extension()) && !dialect.isTorc()) {
+            if (Extension.hasClientData(value.extension()) && !dialect.isTorc()) {
                 leftOut.accept(EXTENSION);
             }
             return same;
@@ -306,7 +307,7 @@ public final class HeldValue implements AutoCloseable {
             case OpaqueType type -> type.build(opaque(), commands);
         }
         commands.finish().forEach(leftOut);
-        if (ProvisionalMark.hasOtherData(extensionAddress())) {
+        if (Extension.hasClientData(extensionAddress())) {
             leftOut.accept(EXTENSION);
         }
     }

@@ -14,6 +14,7 @@ import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Origin;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -87,6 +88,7 @@ final class RdbDecoder implements AutoCloseable {
     private int lastSlot;
     private long loaded;
     private long expired;
+    private boolean assumesOrigins;
 
     RdbDecoder(Load load) {
         this.load = load;
@@ -101,6 +103,10 @@ final class RdbDecoder implements AutoCloseable {
     /** Returns the reader, which the caller points at the next part. */
     RdbReader reader() {
         return reader;
+    }
+
+    void assumesOrigins(boolean assumes) {
+        assumesOrigins = assumes;
     }
 
     long loaded() {
@@ -168,6 +174,9 @@ final class RdbDecoder implements AutoCloseable {
     private void string() {
         long value = reader.value().decoded(values);
         int length = reader.value().length();
+        if (assumesOrigins && set.db() != Keyspace.HIDDEN) {
+            set.extension(Origin.assume(set.extension(), value, length, set.expireAtMs()));
+        }
         if (load.keepsLengthsOnly) {
             lengthOnly.putInt(0, length);
             value = lengthOnly.address();

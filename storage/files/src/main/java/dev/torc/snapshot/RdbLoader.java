@@ -25,6 +25,9 @@ import java.util.concurrent.Executor;
  * the parts, and decode and store their entries.
  */
 final class RdbLoader {
+    /** The field of a file whose entries have their {@link dev.torc.store.Origin}, so that none is assumed. */
+    static final String HAS_ORIGINS = "torc-origins";
+
     private static final int AUX_SHOWN_MAX = 1024;
 
     /**
@@ -87,6 +90,7 @@ final class RdbLoader {
             decoder.reader().resume(reader, reader.version(), reader.db());
             reader.window(window.address(), window.length(), offset, window.isLast());
             boolean isLast = items() == Item.END;
+            decoder.assumesOrigins(!aux.containsKey(HAS_ORIGINS));
             long used = reader.offset() - offset;
             if (isLast && (used < window.length() || windows.hasMoreThan(window))) {
                 throw SnapshotLoader.moreBytes(reader.offset());

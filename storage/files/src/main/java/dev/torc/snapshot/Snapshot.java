@@ -178,6 +178,7 @@ public final class Snapshot {
             rdb.header();
             options.aux.forEach(rdb::aux);
             compression.facts().forEach(rdb::aux);
+            rdb.aux(RdbLoader.HAS_ORIGINS, "1");
             for (int db = 0; db < keyspace.databases(); db++) {
                 if (keyspace.size(db) > 0) {
                     rdb.selectDb(db);

@@ -34,7 +34,11 @@ class DamageTest {
 
     /** Written by this class's own recipe when the format was version 10: {@code golden-10.rdb}. */
     private static byte[] golden() throws Exception {
-        try (InputStream in = DamageTest.class.getResourceAsStream("golden-10.rdb")) {
+        return resource("golden-10.rdb");
+    }
+
+    private static byte[] resource(String name) throws Exception {
+        try (InputStream in = DamageTest.class.getResourceAsStream(name)) {
             return Objects.requireNonNull(in).readAllBytes();
         }
     }
@@ -55,7 +59,8 @@ class DamageTest {
 
     @Test
     void theFormatStaysAsItIs() throws Exception {
-        assertThat(HexFormat.of().formatHex(saved())).isEqualTo(HexFormat.of().formatHex(golden()));
+        assertThat(HexFormat.of().formatHex(saved()))
+                .isEqualTo(HexFormat.of().formatHex(resource("golden-10-origins.rdb")));
         try (Data data = new Data(2)) {
             data.load(golden());
             assertThat(data.entries()).isEqualTo(ENTRIES);

@@ -220,7 +220,7 @@ class EntryFileTest {
         assertRefused(
                 effect(Change.Effect.SET_RANGE).offset(Record.VALUE_MAX).value(Record.STRING, 0, bytes, 3), "offset");
         assertRefused(effect(Change.Effect.EXPIRE_AT).expireAtMs(-2), "expiry time -2");
-        assertRefused(effect(Change.Effect.SET).value(Record.STRING, Record.COPIED + 1, bytes, 3), "encoding");
+        assertRefused(effect(Change.Effect.SET).value(Record.STRING, Record.KNOWN_ORIGIN + 1, bytes, 3), "encoding");
         assertRefused(effect(Change.Effect.SET).value(Record.SET, 0, bytes, 3), "a collection");
     }
 

@@ -152,7 +152,7 @@ public final class ChangeReplay {
                     partition.extensions().deleteIfInvalidated(db, key, extension);
                 } else {
                     requireValue(change);
-                    partition.set(db, key, change, extension, nowMs);
+                    partition.set(db, key, change, withAssumedOrigin(change, extension), nowMs);
                 }
                 AccessHistory.restore(partition, db, key, change.history(), nowMs);
             }
@@ -182,6 +182,14 @@ public final class ChangeReplay {
             }
             case FLUSH, SWAP, INVALIDATE, NOTE -> throw new IllegalArgumentException("not a change of a key");
         }
+    }
+
+    /** A raw string is no counter, even if memcached's append has left only digits in it. */
+    private static long withAssumedOrigin(Change set, long extension) {
+        long expireAtMs = set.encoding() == Record.RAW ? 0 : set.expireAtMs();
+        return set.type() == Record.STRING && set.encoding() != Record.KNOWN_ORIGIN && set.db() != Keyspace.HIDDEN
+                ? Origin.assume(extension, set.value(), set.valueLength(), expireAtMs)
+                : extension;
     }
 
     private static void requireValue(Change change) {

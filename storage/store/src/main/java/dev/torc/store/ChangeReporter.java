@@ -193,7 +193,7 @@ final class ChangeReporter {
             long layout = Record.layout(record);
             Change c = describe(Effect.SET, Cause.COMMAND, db, key.hash(), key.address(), key.length());
             c.type = Record.type(record);
-            c.encoding = Record.encoding(record);
+            c.encoding = Record.effectEncoding(record);
             c.value = value;
             c.valueLength = valueLength;
             c.expireAtMs = Record.expireAtMs(record, layout);
@@ -325,7 +325,7 @@ final class ChangeReporter {
 
     /** Reports a key's extension only to the sink: the value is unchanged, so listeners need not know. */
     void number(int db, Key key, long extension) {
-        reportExtension(db, key, extension, true);
+        reportExtension(db, key, extension, Extension.originOf(extension) != Origin.BUILT);
     }
 
     private void reportExtension(int db, Key key, long extension, boolean isFill) {

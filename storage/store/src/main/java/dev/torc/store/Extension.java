@@ -6,12 +6,12 @@ import dev.torc.store.hashing.TagHash;
 import java.util.Arrays;
 
 /**
- * Optional data of an entry: until when its value is fresh, its tags, and what memcached's protocol keeps. It follows
- * the value in the entry's {@link Record}. Entries without such data use no byte for it.
+ * Optional data of an entry: until when its value is fresh, its tags, its {@link Origin}, and what memcached's protocol
+ * keeps. It follows the value in the entry's {@link Record}. Entries without such data use no byte for it.
  *
  * <pre>
  * offset 0   1     length of all this, at most 255
- *        1   1     what follows: bit 0 fresh until, 1 flags, 2 unique number, 3 tags; bit 4 alone is a mark
+ *        1   1     what follows: bit 0 fresh until, 1 flags, 2 unique number, 3 tags; bit 4 has no field
  *            0, 8  fresh until, Unix milliseconds; or a {@link ProvisionalMark}
  *            0, 4  memcached's flags
  *            0, 8  memcached's unique number ("cas")
@@ -22,6 +22,10 @@ import java.util.Arrays;
  * <p>The words are the lower halves of some {@link TagHash}es, the first word again, their upper halves, and then
  * narrow hashes. Earlier versions never repeat a word, and read each as a narrow hash, so they end the entry when they
  * must. Up to 24 tags fit whole. Of n tags beyond that, 49 - n do, and the others become narrow.
+ *
+ * <p>Format level 6 rejects unknown bits, so the origin uses combinations that it accepts and preserves: bit 4, and a
+ * flags field that is present although it is 0. An entry with a fresh-until time has no origin, and there bit 4 is the
+ * {@linkplain #mark mark}. Other entries show the mark by a fresh-until field of {@link #ALWAYS}.
  *
  * <p>An object of this class reads and writes such bytes and can be reused. The static methods read bytes in place.
  */
@@ -50,10 +54,10 @@ public final class Extension {
     private static final int UNIQUE = 4;
     private static final int TAGS = 8;
     private static final int MARK = 16;
-    private static final int BUILT = 32;
-    private static final int CONDITIONAL = 64;
 
     private int has;
+    private boolean isMarked;
+    private Origin origin = Origin.PLAIN;
     private long freshUntilMs = ALWAYS;
     private int flags;
     private long unique;
@@ -66,6 +70,9 @@ public final class Extension {
     /** Removes all data from this object. */
     public Extension clear() {
         has = 0;
+        isMarked = false;
+        origin = Origin.PLAIN;
+        flags = 0;
         freshUntilMs = ALWAYS;
         tagCount = 0;
         return this;
@@ -77,9 +84,11 @@ public final class Extension {
         if (from == 0) {
             return this;
         }
-        has = Memory.getUnsignedByte(from + 1);
-        freshUntilMs = freshField(from);
-        flags = flagsOf(from);
+        has = Memory.getUnsignedByte(from + 1) & (UNIQUE | TAGS);
+        isMarked = isMarked(from);
+        origin = originOf(from);
+        freshUntilMs(freshField(from));
+        flags(flagsOf(from));
         unique = uniqueOf(from);
         if ((has & TAGS) != 0) {
             tagged = tagged(from);
@@ -106,7 +115,16 @@ public final class Extension {
 
     /** Sets the entry's mark, which has no value. */
     public Extension mark() {
-        has |= MARK;
+        isMarked = true;
+        return this;
+    }
+
+    /**
+     * Sets the origin. It is not stored beside a fresh-until time. Beside memcached's flags, {@link Origin#BUILT}
+     * becomes {@link Origin#CONDITIONAL}, so that memcached's entries remain evictable.
+     */
+    public Extension origin(Origin of) {
+        origin = of;
         return this;
     }
 
@@ -204,15 +222,16 @@ public final class Extension {
      * nothing to write.
      */
     public long write(long to) {
-        if (has == 0) {
+        int fields = fields();
+        if (fields == 0) {
             return 0;
         }
         long at = to + HEAD;
-        if ((has & FRESH) != 0) {
+        if ((fields & FRESH) != 0) {
             Memory.putLong(at, freshUntilMs);
             at += 8;
         }
-        if ((has & FLAGS) != 0) {
+        if ((fields & FLAGS) != 0) {
             Memory.putInt(at, flags);
             at += 4;
         }
@@ -225,8 +244,21 @@ public final class Extension {
             at = writeTags(at + 8);
         }
         Memory.putByte(to, (int) (at - to));
-        Memory.putByte(to + 1, has);
+        Memory.putByte(to + 1, fields);
         return to;
+    }
+
+    private int fields() {
+        if (freshUntilMs != ALWAYS) {
+            return has | (isMarked ? MARK : 0);
+        }
+        int ofOrigin = switch (origin) {
+            case PLAIN -> 0;
+            case BUILT -> MARK;
+            case CONDITIONAL -> MARK | FLAGS;
+            case EXPIRING_FIELDS -> FLAGS;
+        };
+        return has | ofOrigin | (isMarked ? FRESH : 0);
     }
 
     /** Writes the words of the tags, and returns their end. */
@@ -290,12 +322,29 @@ public final class Extension {
 
     /** Returns whether the extension at an address has the mark. */
     public static boolean isMarked(long extension) {
-        return extension != 0 && (Memory.getByte(extension + 1) & MARK) != 0;
+        return extension != 0
+                && (Memory.getByte(extension + 1) & (freshField(extension) == ALWAYS ? FRESH : MARK)) != 0;
     }
 
-    static Origin originOf(long extension) {
-        int fields = extension == 0 ? 0 : Memory.getByte(extension + 1);
-        return (fields & BUILT) != 0 ? Origin.BUILT : (fields & CONDITIONAL) != 0 ? Origin.CONDITIONAL : Origin.PLAIN;
+    /** Returns the origin in an extension, which may be 0. */
+    public static Origin originOf(long extension) {
+        if (extension == 0 || freshField(extension) != ALWAYS) {
+            return Origin.PLAIN;
+        }
+        return switch (Memory.getByte(extension + 1) & (MARK | FLAGS)) {
+            case MARK -> Origin.BUILT;
+            case MARK | FLAGS -> Origin.CONDITIONAL;
+            case FLAGS -> flagsOf(extension) == 0 ? Origin.EXPIRING_FIELDS : Origin.PLAIN;
+            default -> Origin.PLAIN;
+        };
+    }
+
+    /** Returns whether an extension, which may be 0, holds anything that a client has set and would miss. */
+    public static boolean hasClientData(long extension) {
+        return ProvisionalMark.strip(freshField(extension)) != ALWAYS
+                || flagsOf(extension) != 0
+                || uniqueOf(extension) != 0
+                || hasTags(extension);
     }
 
     /** Returns memcached's flags of the extension at an address, or 0 if it has none. */

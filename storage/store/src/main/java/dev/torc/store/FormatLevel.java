@@ -58,8 +58,11 @@ public final class FormatLevel {
     /** The level from which replication carries read leases, the commit position and the keys that were read. */
     public static final int LOCAL_READS = CLUSTER_SETTINGS;
 
+    /** The level from which entries have an {@link Origin}. Older ones retain and ignore it. */
+    public static final int ORIGINS = 7;
+
     /** The level of this version. */
-    public static final int CURRENT = CLUSTER_SETTINGS;
+    public static final int CURRENT = ORIGINS;
 
     private FormatLevel() {}
 }

@@ -13,23 +13,30 @@ public enum KeyClass {
     /** A queue, counter or other data that exists nowhere else. */
     STATE;
 
-    /** Classifies a record, which may be compressed or offloaded. */
+    /** Classifies a record like {@link #of(long)}, but counts the keys that eviction is told to spare as state. */
+    public static KeyClass of(Keyspace keyspace, long record) {
+        return keyspace.memory().isSpared(record) ? STATE : of(record);
+    }
+
+    /**
+     * Classifies a record, which may be compressed or offloaded. Its value is not read, and need not be written yet.
+     */
     public static KeyClass of(long record) {
         long extension = Record.extension(record);
-        if (Extension.hasTags(extension)) {
+        if (Extension.hasTags(extension) || Extension.freshUntil(extension) != Extension.ALWAYS) {
             return CACHE_ENTRY;
         }
-        Origin origin = Extension.originOf(extension);
         boolean expires = Record.hasExpiry(record);
-        return switch (Record.plainType(record)) {
-            case Record.STRING ->
-                switch (origin) {
-                    case PLAIN -> CACHE_ENTRY;
-                    case CONDITIONAL -> SHORT_LIVED;
-                    case BUILT -> expires ? SHORT_LIVED : STATE;
+        return switch (Extension.originOf(extension)) {
+            case BUILT -> expires ? SHORT_LIVED : STATE;
+            case CONDITIONAL -> SHORT_LIVED;
+            case EXPIRING_FIELDS -> CACHE_ENTRY;
+            case PLAIN ->
+                switch (Record.plainType(record)) {
+                    case Record.STRING -> CACHE_ENTRY;
+                    case Record.HASH, Record.JSON -> expires ? CACHE_ENTRY : STATE;
+                    default -> expires ? SHORT_LIVED : STATE;
                 };
-            case Record.HASH, Record.JSON -> !expires ? STATE : origin == Origin.PLAIN ? CACHE_ENTRY : SHORT_LIVED;
-            default -> expires ? SHORT_LIVED : STATE;
         };
     }
 }

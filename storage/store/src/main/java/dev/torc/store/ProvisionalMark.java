@@ -81,12 +81,6 @@ public final class ProvisionalMark {
                 : strip(field);
     }
 
-    /** Returns whether an extension, which may be 0, holds anything that a client has set. */
-    public static boolean hasOtherData(long extension) {
-        boolean isOnlyMark = Extension.freshField(extension) >>> 60 == PREFIX;
-        return Extension.length(extension) > (isOnlyMark ? Extension.HEAD + Long.BYTES : 0);
-    }
-
     /** Returns whether a record expires earlier than its client has asked for. */
     public static boolean isOn(long record) {
         return clientExpireAtMs(record) != Record.expireAtMs(record);

@@ -49,8 +49,11 @@ public final class Record {
      */
     public static final int EMBEDDED = 2;
 
-    /** Encoding that earlier releases gave to an integer that COPY has made. A record gets the usual one for it. */
-    public static final int COPIED = 3;
+    /**
+     * Replaces a string's encoding 0 in effects from {@link FormatLevel#ORIGINS} on, and says that its {@link Origin}
+     * need not be {@linkplain Origin#assume assumed}. A record gets the encoding 0 for it, at older levels too.
+     */
+    public static final int KNOWN_ORIGIN = 3;
 
     public static final int LIST = 2;
 
@@ -452,6 +455,12 @@ public final class Record {
         return isOpaque(record) ? 0 : Memory.getByte(record) >>> 4 & 3;
     }
 
+    /** Returns the encoding that a record's SET effect has. */
+    public static int effectEncoding(long record) {
+        int encoding = encoding(record);
+        return encoding == 0 && type(record) == STRING ? KNOWN_ORIGIN : encoding;
+    }
+
     public static boolean hasExpiry(long record) {
         int field = Memory.getUnsignedByte(record) >>> 6;
         return field == EXPIRY_SHORT || field == EXPIRY_LONG;
@@ -518,7 +527,7 @@ public final class Record {
     }
 
     private static int bitsOf(int encoding) {
-        return encoding < COPIED ? encoding << 4 : 0;
+        return encoding < KNOWN_ORIGIN ? encoding << 4 : 0;
     }
 
     /**

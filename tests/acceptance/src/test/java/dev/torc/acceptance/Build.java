@@ -22,6 +22,7 @@ public enum Build {
     THIRD("c732f7b4", FormatLevel.ANNOUNCED),
     FOURTH("f665197d", FormatLevel.SEARCH),
     FIFTH("54cd8a84", FormatLevel.LINEAGE),
+    SIXTH("d086ca09", FormatLevel.CLUSTER_SETTINGS),
     TODAY("level-" + FormatLevel.CURRENT, FormatLevel.CURRENT);
 
     private static final Path GOLDEN = Project.ROOT.resolve("tests/acceptance/src/test/resources/releases");
@@ -61,7 +62,7 @@ public enum Build {
 
     /** Returns the releases that tests start: the last one in CI, and otherwise all of them. */
     public static List<Build> releasesToRun() {
-        return Effort.of(List.of(FIFTH), List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH));
+        return Effort.of(List.of(SIXTH), List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH));
     }
 
     /** Returns the command that runs this version. The first call for a release builds it, in about a minute. */

@@ -6,6 +6,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Extension;
+import dev.torc.store.Origin;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.ValueType;
 import java.util.HexFormat;
@@ -45,7 +46,7 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
         }
     }
 
-    /** Leaves out the number of the last invalidation, which each server counts for itself. */
+    /** Leaves out the number of the last invalidation, which each server counts for itself, and the origin. */
     private static String attributes(byte[] extension) {
         if (extension.length == 0) {
             return "";
@@ -53,7 +54,7 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
         try (NativeBuffer bytes = NativeBuffer.copyOf(extension)) {
             Extension read = new Extension().read(bytes.address());
             read.retag(0);
-            read.withoutProvisionalMark();
+            read.withoutProvisionalMark().origin(Origin.PLAIN);
             return HexFormat.of().formatHex(read.unique(read.unique()).toArray());
         }
     }

@@ -18,6 +18,7 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Origin;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.ValueLookup;
@@ -738,16 +739,20 @@ public final class Call implements Arguments {
         partition(of).setExtended(db(), of, Record.STRING, encoding, value, length, expireAtMs, extension, nowMs);
     }
 
-    /** Replaces the string that a lookup has found, and keeps its expiry time, or creates it. Returns the record. */
-    public long updateString(Key of, long record, int encoding, long value, int length) {
-        return record == 0
-                ? partition(of).set(db(), of, Record.STRING, encoding, value, length, Record.NEVER, nowMs)
-                : partition(of).strings().setValue(db(), of, record, encoding, value, length);
+    /** Replaces the string that a lookup has found, and keeps its expiry time, or creates it. It counts as built. */
+    public void updateString(Key of, long record, int encoding, long value, int length) {
+        if (record == 0) {
+            setString(of, encoding, value, length, Record.NEVER, Origin.BUILT.extension());
+        } else {
+            long built = Origins.setWithValue(this, of, record, Origin.BUILT);
+            partition(of).strings().setValue(db(), of, built, encoding, value, length);
+        }
     }
 
-    /** Writes bytes into the string that a lookup has found, or creates it. Returns the record. */
+    /** Writes bytes into the string that a lookup has found, or creates it. It counts as built. Returns the record. */
     public long setRange(Key of, long record, int offset, long bytes, int length) {
-        return partition(of).strings().setRange(db(), of, record, offset, bytes, length, nowMs);
+        return Origins.built(
+                this, of, partition(of).strings().setRange(db(), of, record, offset, bytes, length, nowMs));
     }
 
     /**

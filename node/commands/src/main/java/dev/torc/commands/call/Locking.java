@@ -5,8 +5,8 @@ public enum Locking {
     /** No partition. The command uses no keys, or locks as it goes, as SCAN does. */
     NONE,
     /**
-     * The partition of its only key. Such a command has one effect at most; the effects of the kinds below form one
-     * group of the journal.
+     * The partition of its only key. Such a command has one effect at most, which another may follow that only sets the
+     * key's origin. The effects of the kinds below form one group of the journal.
      */
     KEY,
     /** The partitions of all keys among its arguments, in ascending order. The command is atomic over them. */

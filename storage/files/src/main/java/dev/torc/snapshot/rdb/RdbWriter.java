@@ -122,7 +122,7 @@ public final class RdbWriter {
     public void extension(long extension) {
         if (!ProvisionalMark.isIn(extension)) {
             extensionField(extension);
-        } else if (ProvisionalMark.hasOtherData(extension)) { // RDB has no format level, so it gets only the deadline
+        } else if (Extension.hasClientData(extension)) { // RDB has no format level, so it gets only the deadline
             try (NativeBuffer rest = NativeBuffer.confined(Extension.BYTES_MAX)) {
                 extensionField(
                         new Extension().read(extension).withoutProvisionalMark().write(rest.address()));

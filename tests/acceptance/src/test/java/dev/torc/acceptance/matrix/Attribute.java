@@ -65,6 +65,8 @@ final class Attribute {
             ofKeys("released entries", STREAM).twice().then(GROUPS, RELEASES),
             ofKeys("producers", STREAM).twice().then(PRODUCERS),
             ofKeys("tags").twice().then(TAG).proof(INVALIDATE),
+            ofKeys("lock", STRING).first("SET $ ''").options("XX", "PXAT", FAR),
+            ofKeys("created by HINCRBY", HASH).first("HINCRBY $ count 1").then(TTL),
             ofKeys("soft expiry", STRING).options("FRESH", "1"),
             ofKeys("provisional", STRING)
                     .prefix("shielded:")

@@ -35,7 +35,7 @@ final class Row {
         name = ((type == null ? "" : type.name() + "__") + attribute.name + (isEdited ? "__edited" : ""))
                 .replaceAll("\\W", "_");
         proof = steps(attribute.proof, seed);
-        look = Step.of(type == null ? attribute.reads : "TYPE $; " + EXPIRY + "; " + type.family().reads);
+        look = Step.of(type == null ? attribute.reads : "TYPE $; TORC CLASS $; " + EXPIRY + "; " + type.family().reads);
         before.addAll(steps(attribute.first, seed));
         if (type != null) {
             before.add(build.withOptions(attribute.options));

@@ -51,7 +51,7 @@ class UpOperationsTest {
     @Test
     void aReleasedClusterIsUpgradedAndRecovered() throws Exception {
         Build.assumeHistory();
-        link("release", Path.of(Build.FIFTH.command(List.of()).command().getFirst()));
+        link("release", Path.of(Build.SIXTH.command(List.of()).command().getFirst()));
         run(List.of(Action.UPGRADE, Action.RECONFIGURE, Action.REPLACE_TWO));
     }
 

@@ -10,6 +10,7 @@ import dev.torc.storage.FileStorage;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
 import dev.torc.store.FormatLevel;
+import dev.torc.store.Origin;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -67,6 +68,10 @@ final class FormatDescription {
                         .freshUntilMs(0x1A2_0000_1000L)
                         .provisionalMark(0x1A2_0010_1234L, 0x1A2_0000_1234L)
                         .toArray()));
+        formats.section("origins", FormatLevel.ORIGINS);
+        for (Origin origin : Origin.values()) {
+            formats.line(origin + " " + HexFormat.of().formatHex(Extension.toArray(origin.extension())));
+        }
         formats.section("opaque values", FormatLevel.OPAQUE_VALUES);
         formats.effects(opaque.resolve("appendonlydir"));
         return formats.text.toString();
@@ -76,8 +81,9 @@ final class FormatDescription {
         section(
                 "journal",
                 ByteBuffer.wrap(read(folder, "journal-*"))
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .getInt(8));
+                                .order(ByteOrder.LITTLE_ENDIAN)
+                                .getInt(8)
+                        + " with origins");
         classes("store.Change$Effect", "store.Change$Cause");
         constants("values.Operations", "[A-Z]+(?<!HEAD)");
         line("accepted effects " + acceptedEffects());

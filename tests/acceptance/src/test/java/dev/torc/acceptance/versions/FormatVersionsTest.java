@@ -38,6 +38,18 @@ class FormatVersionsTest {
                 .allMatch(version -> version.startsWith("journal: "));
     }
 
+    /** Origins need no new journal version, because they use only what level 6 accepts. */
+    @Test
+    void theLastReleaseAcceptsTheSameEffectsAndExtensions() throws IOException {
+        assertThat(accepted(Build.TODAY)).hasSize(2).isEqualTo(accepted(Build.SIXTH));
+    }
+
+    private static List<String> accepted(Build build) throws IOException {
+        return Files.readAllLines(build.golden().resolve(FILE)).stream()
+                .filter(line -> line.startsWith("accepted "))
+                .toList();
+    }
+
     /** Returns the headings, each a format and a version, that occur with different sections. */
     private static List<String> ambiguousVersions(String descriptions) {
         Map<String, Long> meanings = Stream.of(descriptions.split("\n# "))

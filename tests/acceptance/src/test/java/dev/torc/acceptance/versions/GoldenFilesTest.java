@@ -62,7 +62,7 @@ class GoldenFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "TODAY")
+    @EnumSource(names = {"SIXTH", "TODAY"})
     void provisionalValuesKeepTheirTtlsAndDeadlines(Build build) throws IOException {
         Directories.copy(build.golden().resolve("provisional"), home.resolve("appendonlydir"));
         try (RunningServer server = RunningServer.plain(home, "appendonly yes")) {
@@ -155,7 +155,7 @@ class GoldenFilesTest {
 
     /** Regions are upgraded one after the other, so the bytes must be the same. */
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH", "TODAY"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH", "SIXTH", "TODAY"})
     void eventsOfRegionsAreMergedAndWrittenAlike(Build build) throws Exception {
         try (RunningServer server = RunningServer.plain(home, REGION_US)) {
             ask(server, "MSET text Jello! gone stale");

@@ -60,7 +60,10 @@ final class Sample {
                     4,
                     List.of("BF.RESERVE filter 0.001 2", "BF.MADD filter a b", "BF.ADD filter c"),
                     "BF.MEXISTS filter a b c d",
-                    "1 1 1 0"));
+                    "1 1 1 0"),
+            new Part(7, List.of("SET lock token NX"), "TORC CLASS lock", "short-lived"),
+            new Part(7, List.of("SETBIT bits 9 1"), "TORC CLASS bits", "state"),
+            new Part(7, List.of("SET cached 123"), "TORC CLASS cached", "cache-entry"));
 
     private Sample() {}
 

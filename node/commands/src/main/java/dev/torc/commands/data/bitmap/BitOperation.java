@@ -6,6 +6,7 @@ import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Origin;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -67,8 +68,7 @@ final class BitOperation {
                     Operation step = i > 0 && operation.comparesFirst() ? Operation.OR : operation;
                     fold(step, call.values().address(records[i]), Record.stringLength(records[i]), result, longest);
                 }
-                call.partition(target)
-                        .set(call.db(), target, Record.STRING, Record.RAW, result, longest, Record.NEVER, call.nowMs());
+                call.setString(target, Record.RAW, result, longest, Record.NEVER, Origin.BUILT.extension());
             }
         }
         call.reply().integer(longest);

@@ -3,6 +3,7 @@ package dev.torc.commands.data.hash;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
+import dev.torc.commands.call.Origins;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
@@ -16,6 +17,7 @@ final class FieldCounters {
     static void incrBy(Call call) {
         long by = call.requireInteger(3);
         Collection hash = HashCommands.write(call);
+        boolean isNew = hash.isEmpty();
         long entry = hash.find(call.address(2), call.length(2));
         long before = entry == 0
                 ? 0
@@ -26,6 +28,9 @@ final class FieldCounters {
         }
         hash.update(call.address(2), call.length(2), call.scratch(), Numbers.putLong(call.scratch(), after));
         call.reply().integer(after);
+        if (isNew) {
+            Origins.builtHash(call);
+        }
     }
 
     static void incrByFloat(Call call) {
@@ -34,6 +39,7 @@ final class FieldCounters {
             throw new CommandException(by == null ? Errors.NOT_A_FLOAT : Errors.IS_NAN_OR_INFINITY);
         }
         Collection hash = HashCommands.write(call);
+        boolean isNew = hash.isEmpty();
         long entry = hash.find(call.address(2), call.length(2));
         LongDouble before =
                 entry == 0 ? LongDouble.of(0) : LongDouble.parse(hash.value(entry), hash.valueLength(entry));
@@ -48,5 +54,8 @@ final class FieldCounters {
         Memory.copy(text, 0, call.scratch(), text.length);
         hash.update(call.address(2), call.length(2), call.scratch(), text.length);
         call.reply().bulk(text);
+        if (isNew) {
+            Origins.builtHash(call);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Origins;
 import dev.torc.commands.data.collection.ElementScan;
 import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
@@ -73,11 +74,15 @@ public final class HashCommands {
 
     private static void setNx(Call call) {
         Collection hash = write(call);
+        boolean isNewKey = hash.isEmpty();
         boolean isNew = !hash.contains(call.address(2), call.length(2));
         if (isNew) {
             hash.put(call.address(2), call.length(2), call.address(3), call.length(3));
         }
         call.reply().integer(isNew ? 1 : 0);
+        if (isNewKey) {
+            Origins.builtHash(call);
+        }
     }
 
     private static void delete(Call call) {

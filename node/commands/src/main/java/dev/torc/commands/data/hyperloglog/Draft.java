@@ -97,8 +97,8 @@ final class Draft {
         Header.makeStale(string);
     }
 
-    /** Stores the draft under its key. Returns the record. */
-    long store(Key key, long record) {
-        return call.updateString(key, record, Record.RAW, string, length);
+    /** Stores the draft under its key. */
+    void store(Key key, long record) {
+        call.updateString(key, record, Record.RAW, string, length);
     }
 }

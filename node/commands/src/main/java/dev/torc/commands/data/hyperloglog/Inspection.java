@@ -2,6 +2,7 @@ package dev.torc.commands.data.hyperloglog;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -44,7 +45,8 @@ final class Inspection {
         }
         Draft draft = new Draft(call, record);
         draft.makeDense();
-        return draft.store(key, record);
+        draft.store(key, record);
+        return call.findView(key, Access.PEEK);
     }
 
     private static void replyRegisters(Call call, long record) {

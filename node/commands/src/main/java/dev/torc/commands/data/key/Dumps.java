@@ -14,6 +14,7 @@ import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.AccessHistory;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Extension;
+import dev.torc.store.Origin;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
@@ -53,7 +54,13 @@ final class Dumps {
         int encoding = Record.encoding(record);
         long extension = Record.extension(record);
         if (type == Record.STRING) {
-            reply(call, type, encoding, call.values().address(record), Record.stringLength(record), extension);
+            long value = call.values().address(record);
+            int length = Record.stringLength(record);
+            // The payloads of counters and HyperLogLogs stay the same as Redis's, since RESTORE assumes their origin.
+            boolean isAssumed = Origin.of(record) == Origin.BUILT
+                    && !Extension.hasClientData(extension)
+                    && Origin.assume(0, value, length, Record.expireAtMs(record)) != 0;
+            reply(call, type, encoding, value, length, isAssumed ? 0 : extension);
             return;
         }
         if (Record.isOpaque(record)) {
@@ -225,7 +232,9 @@ final class Dumps {
             }
             return;
         }
-        long told = payload.extension();
+        long told = payload.type() == Record.STRING
+                ? Origin.assume(payload.extension(), value, length, expireAtMs)
+                : payload.extension();
         try (NativeBuffer adopted = adopted(call, told)) {
             long extension = adopted == null ? told : adopted.address();
             if (collection == null) {

@@ -3,6 +3,7 @@ package dev.torc.commands.data.key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.call.Origins;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.protocol.reply.Errors;
@@ -71,7 +72,7 @@ final class Expiry {
         if (expireAtMs <= call.nowMs()) {
             call.partition(key).delete(call.db(), key);
         } else {
-            ProvisionalExpiry.set(call, key, record, expireAtMs);
+            ProvisionalExpiry.set(call, key, Origins.beforeExpiry(call, key, record), expireAtMs);
         }
         return true;
     }

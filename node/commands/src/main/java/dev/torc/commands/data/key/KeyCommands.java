@@ -47,6 +47,7 @@ public final class KeyCommands {
                 .on("object|refcount", ObjectCommand::referenceCount)
                 .on("object|idletime", ObjectCommand::idleTime)
                 .on("object|freq", ObjectCommand::frequency)
+                .on("torc|class", ObjectCommand::keyClass)
                 .onAnyKey("sort", SortOptions::leadToOtherKeys, CommandHandler.onCollections(Sort::sort))
                 .onAnyKey("sort_ro", SortOptions::leadToOtherKeys, CommandHandler.onCollections(Sort::sort));
     }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionView;
+import dev.torc.store.KeyClass;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -58,6 +59,22 @@ public final class ObjectCommand {
         }
         // Earlier releases have stored lists of any length as compact ones.
         return type.encodingName(type.kind() != Kind.LIST || limits.listFits(value, 1));
+    }
+
+    /** TORC CLASS. */
+    static void keyClass(Call call) {
+        long record = call.findMetadata(call.key(), Access.PEEK);
+        if (record == 0) {
+            call.reply().nullValue();
+            return;
+        }
+        call.reply()
+                .bulk(
+                        switch (KeyClass.of(call.keyspace(), record)) {
+                            case CACHE_ENTRY -> "cache-entry";
+                            case SHORT_LIVED -> "short-lived";
+                            case STATE -> "state";
+                        });
     }
 
     /** OBJECT REFCOUNT. No two keys share a value. */

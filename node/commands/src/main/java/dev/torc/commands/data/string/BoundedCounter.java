@@ -2,13 +2,14 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Origins;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.text.LongDouble;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.settings.KeyspaceEventsSetting;
-import dev.torc.store.Extension;
+import dev.torc.store.Origin;
 import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -123,11 +124,7 @@ final class BoundedCounter {
 
     /** Stores value and expiry as one change. What else the key has stays. */
     private static void replace(Call call, long record, int encoding, int length, long expireAtMs) {
-        long kept = record == 0 ? 0 : Record.extension(record);
-        long extension = kept == 0 ? 0 : call.scratch() + length;
-        if (kept != 0) {
-            Memory.copy(kept, extension, Extension.length(kept));
-        }
+        long extension = Origins.extension(call, record == 0 ? 0 : Record.extension(record), Origin.BUILT);
         Key key = call.key();
         long text = call.scratch();
         call.setString(key, encoding, text, length, expireAtMs, extension);

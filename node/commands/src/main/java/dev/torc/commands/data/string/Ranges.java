@@ -18,7 +18,7 @@ final class Ranges {
         Key key = call.key();
         long record = call.findStringToModify(key);
         if (record == 0) {
-            StringCommands.store(call, key, 2, Record.NEVER);
+            call.updateString(key, 0, 0, call.address(2), call.length(2));
             call.reply().integer(call.length(2));
             return;
         }

@@ -2,11 +2,13 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.call.Origins;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.Tags;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Extension;
+import dev.torc.store.Origin;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
@@ -20,7 +22,7 @@ public final class SetCommand {
 
     static void set(Call call) {
         if (call.count() == 3) {
-            StringCommands.offer(call, call.key(), 2, Record.NEVER);
+            StringCommands.offer(call, call.key(), 2, Record.NEVER, false);
             call.reply().ok();
             return;
         }
@@ -74,7 +76,7 @@ public final class SetCommand {
         }
         boolean keepsTtl = Options.has(options, Options.KEEP_TTL) && record != 0;
         long wantedUntil = keepsTtl ? ProvisionalMark.clientExpireAtMs(record) : expireAtMs;
-        long kept = keepsParts && record != 0 ? Record.extension(record) : 0;
+        long kept = keepsParts ? keptExtension(record) : 0;
         if (isPast) {
             call.delete(key);
         } else if (Options.has(options, Options.LEASE)) {
@@ -84,6 +86,10 @@ public final class SetCommand {
         } else if (isKept(call, key, options, value, length, wantedUntil)) {
             boolean isExtended = kept != 0 || Options.has(options, Options.EXTENSIONS);
             long extension = isExtended ? extension(call, options, kept, freshUntilMs, lastInvalidation) : 0;
+            if (type == Record.STRING && !Options.has(options, Options.EXTENSIONS)) {
+                boolean isConditional = Options.has(options, Options.CONDITIONS | Options.GET);
+                extension = Origins.extension(call, extension, Origins.ofString(call, isConditional, length));
+            }
             ProvisionalExpiry.store(call, key, type, value, length, wantedUntil, extension);
         }
         return true;
@@ -129,9 +135,15 @@ public final class SetCommand {
         return extension.write(call.scratch());
     }
 
+    /** Returns the extension of a record, which may be 0, if a SET can keep anything of it. Otherwise returns 0. */
+    static long keptExtension(long record) {
+        long extension = record == 0 ? 0 : Record.extension(record);
+        return Extension.hasClientData(extension) || ProvisionalMark.isIn(extension) ? extension : 0;
+    }
+
     /** Returns what the options leave of a key's old extension, which may be 0. */
     static Extension keptParts(long old, long options) {
-        Extension extension = new Extension().read(old).unique(0);
+        Extension extension = new Extension().read(old).unique(0).origin(Origin.PLAIN);
         int flags = Options.has(options, Options.KEEP_FLAGS) ? extension.flags() : 0;
         if (!Options.has(options, Options.KEEP_TTL | Options.KEEP_TAGS)) {
             extension.clear();
@@ -165,19 +177,19 @@ public final class SetCommand {
             call.reply().integer(0);
             return;
         }
-        StringCommands.offer(call, key, 2, Record.NEVER);
+        StringCommands.offer(call, key, 2, Record.NEVER, true);
         call.reply().integer(1);
     }
 
     /** SETEX and PSETEX. */
     static void setFor(Call call, ExpiryOption unit) {
-        StringCommands.offer(call, call.key(), 3, unit.expireAtMs(call, 2));
+        StringCommands.offer(call, call.key(), 3, unit.expireAtMs(call, 2), false);
         call.reply().ok();
     }
 
     static void getSet(Call call) {
         Key key = call.key();
         StringCommands.replyValue(call, call.findView(key));
-        StringCommands.offer(call, key, 2, Record.NEVER);
+        StringCommands.offer(call, key, 2, Record.NEVER, true);
     }
 }

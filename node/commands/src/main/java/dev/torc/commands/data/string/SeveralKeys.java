@@ -2,9 +2,11 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Origins;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.commands.feature.shield.ShieldedStores;
+import dev.torc.store.Origin;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.ProvisionalMark;
 import dev.torc.store.Record;
@@ -35,7 +37,7 @@ final class SeveralKeys {
 
     static void mSet(Call call) {
         requirePairs(call);
-        storePairs(call);
+        storePairs(call, false);
         call.reply().ok();
     }
 
@@ -48,7 +50,7 @@ final class SeveralKeys {
                 return;
             }
         }
-        storePairs(call);
+        storePairs(call, true);
         call.reply().integer(1);
     }
 
@@ -73,8 +75,10 @@ final class SeveralKeys {
             Key key = call.key(i);
             long old = Options.has(options, Options.KEEP_TTL) ? call.findMetadata(key, Access.PEEK) : 0;
             long until = old == 0 ? expireAtMs : ProvisionalMark.clientExpireAtMs(old);
-            long kept = old == 0 ? 0 : Record.extension(old);
-            long extension = kept == 0 ? 0 : SetCommand.keptParts(kept, options).write(call.scratch());
+            long kept = SetCommand.keptExtension(old);
+            long parts = kept == 0 ? 0 : SetCommand.keptParts(kept, options).write(call.scratch());
+            Origin origin = Origins.ofString(call, Options.has(options, Options.CONDITIONS), call.length(i + 1));
+            long extension = Origins.extension(call, parts, origin);
             if (ShieldedStores.keeps(call, key, call.address(i + 1), call.length(i + 1), until, null)) {
                 ProvisionalExpiry.store(
                         call, key, Record.STRING, call.address(i + 1), call.length(i + 1), until, extension);
@@ -94,10 +98,10 @@ final class SeveralKeys {
         }
     }
 
-    private static void storePairs(Call call) {
+    private static void storePairs(Call call, boolean isConditional) {
         for (int i = 1; i < call.count(); i += 2) {
             Key key = call.key(i);
-            StringCommands.offer(call, key, i + 1, Record.NEVER);
+            StringCommands.offer(call, key, i + 1, Record.NEVER, isConditional);
         }
     }
 }

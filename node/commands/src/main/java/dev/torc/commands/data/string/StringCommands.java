@@ -3,6 +3,7 @@ package dev.torc.commands.data.string;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Origins;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Record;
@@ -52,16 +53,12 @@ public final class StringCommands {
     }
 
     /** Stores a value like {@link #store}, unless the shield takes it for an outdated load's. */
-    static void offer(Call call, Key key, int i, long expireAtMs) {
+    static void offer(Call call, Key key, int i, long expireAtMs, boolean isConditional) {
         if (ShieldedStores.keeps(call, key, call.address(i), call.length(i), expireAtMs, null)) {
-            ProvisionalExpiry.store(call, key, Record.STRING, call.address(i), call.length(i), expireAtMs, 0);
+            long extension =
+                    Origins.ofString(call, isConditional, call.length(i)).extension();
+            ProvisionalExpiry.store(call, key, Record.STRING, call.address(i), call.length(i), expireAtMs, extension);
         }
-    }
-
-    /** Stores argument {@code i} as the key's value, in place of any old one. */
-    static void store(Call call, Key key, int i, long expireAtMs) {
-        call.partition(key)
-                .set(call.db(), key, Record.STRING, 0, call.address(i), call.length(i), expireAtMs, call.nowMs());
     }
 
     /** Checks that a string may have {@code size + more} bytes. Both numbers are at least 0. */

@@ -72,6 +72,9 @@ public final class FormatCheck implements AdmissionCheck {
         if (limit.level() < FormatLevel.CLUSTER_SETTINGS && sharesRule(spec, arguments, "torc\\|config")) {
             return limit.refusal("a user's rule about TORC CONFIG", FormatLevel.CLUSTER_SETTINGS);
         }
+        if (limit.level() < FormatLevel.ORIGINS && sharesRule(spec, arguments, "torc\\|class")) {
+            return limit.refusal("a user's rule about TORC CLASS", FormatLevel.ORIGINS);
+        }
         String what = limit.level() < FormatLevel.STREAMS ? createdBy(spec, arguments) : null;
         if (what != null) {
             return limit.refusal(what, FormatLevel.STREAMS);

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.memcached;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.call.Origins;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
@@ -19,6 +20,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Extension;
+import dev.torc.store.Origin;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.ProvisionalMark;
@@ -255,21 +257,26 @@ final class Exchange {
     }
 
     /** Stores a value in place of any old one. */
-    void store(long value, int length, int clientFlags, long exptime) {
-        store(value, length, clientFlags, exptime, Extension.ALWAYS);
+    void store(long value, int length, int clientFlags, long exptime, boolean isConditional) {
+        storeUntil(value, length, clientFlags, expireAtMs(exptime), Extension.ALWAYS, isConditional);
     }
 
     void store(long value, int length, int clientFlags, long exptime, long freshUntilMs) {
-        storeUntil(value, length, clientFlags, expireAtMs(exptime), freshUntilMs);
+        storeUntil(value, length, clientFlags, expireAtMs(exptime), freshUntilMs, false);
     }
 
     /** @param expireAtMs Unix milliseconds, or {@link Record#NEVER} */
-    void storeUntil(long value, int length, int clientFlags, long expireAtMs, long freshUntilMs) {
+    void storeUntil(
+            long value, int length, int clientFlags, long expireAtMs, long freshUntilMs, boolean isConditional) {
         if (expireAtMs != Record.NEVER && expireAtMs <= nowMs()) {
             delete();
             return;
         }
-        extension.clear().flags(clientFlags).freshUntilMs(freshUntilMs);
+        extension
+                .clear()
+                .flags(clientFlags)
+                .freshUntilMs(freshUntilMs)
+                .origin(Origins.ofString(call, isConditional, length));
         ProvisionalExpiry.store(
                 call(), key(), Record.STRING, value, length, expireAtMs, extension.write(extensionBytes.address()));
     }
@@ -355,8 +362,16 @@ final class Exchange {
         return true;
     }
 
+    /** Stores a counter's new digits. It is short-lived at most, because memcached's clients expect eviction. */
+    void replaceCount(long digits, int length) {
+        if (Origin.of(record) == Origin.PLAIN) {
+            record = Origins.setWithValue(call, key(), record, Origin.CONDITIONAL);
+        }
+        replaceValue(digits, length);
+    }
+
     /** Replaces the value of an existing entry, and keeps all else. */
-    void replaceValue(long value, int length) {
+    private void replaceValue(long value, int length) {
         record = partition().strings().setValue(call().db(), key(), record, 0, value, length);
     }
 }

@@ -161,7 +161,7 @@ final class MetaRequests {
         int size = x.call().length(3);
         String reply;
         if (extendsValue && !exists && flags.has('N')) {
-            x.store(x.call().address(3), size, flags.clientFlags(), flags.vivify());
+            x.store(x.call().address(3), size, flags.clientFlags(), flags.vivify(), false);
             reply = "HD";
         } else if (mode == 'E' && exists || (extendsValue || mode == 'R') && !exists && !compares) {
             reply = "NS";
@@ -177,7 +177,8 @@ final class MetaRequests {
             long fresh = old ? Extension.STALE : Extension.ALWAYS;
             long expireAtMs = old ? x.expireAtMs() : x.expireAtMs(flags.exptime()); // an old value lives no longer
             if (compares || x.keepsData(expireAtMs)) {
-                x.storeUntil(x.call().address(3), size, flags.clientFlags(), expireAtMs, fresh);
+                x.storeUntil(
+                        x.call().address(3), size, flags.clientFlags(), expireAtMs, fresh, compares || mode != 'S');
             }
             if (taken) {
                 x.lease(); // the client that won before is still loading
@@ -258,7 +259,7 @@ final class MetaRequests {
                 return;
             }
             sum = flags.initial();
-            x.store(x.call().scratch(), TextRequests.putDigits(x, sum), 0, flags.vivify());
+            x.store(x.call().scratch(), TextRequests.putDigits(x, sum), 0, flags.vivify(), true);
             x.record = x.call().findView(x.key(), Access.PEEK);
             left = x.record == 0 ? 0 : x.secondsLeft();
         } else if (x.valueLength() > 0 && flags.has('C') && flags.unique() != 0 && !x.has(flags.unique())) {

@@ -99,7 +99,12 @@ final class TextRequests {
                 && verb != Verb.APPEND
                 && verb != Verb.PREPEND
                 && (verb == Verb.CAS || x.keepsData(x.expireAtMs(x.request.exptime())))) {
-            x.store(x.call().address(3), x.call().length(3), x.request.clientFlags(), x.request.exptime());
+            x.store(
+                    x.call().address(3),
+                    x.call().length(3),
+                    x.request.clientFlags(),
+                    x.request.exptime(),
+                    verb != Verb.SET);
         } else if (!stored && !exists) {
             ShieldedStores.foundNothing(x.call(), x.key());
         }
@@ -142,7 +147,7 @@ final class TextRequests {
             Memory.fill(digits + length, before - length, ' ');
             length = before;
         }
-        x.replaceValue(digits, length);
+        x.replaceCount(digits, length);
         return sum;
     }
 
