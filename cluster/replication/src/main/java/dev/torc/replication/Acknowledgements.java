@@ -119,6 +119,11 @@ final class Acknowledgements implements ReplyGate {
     }
 
     @Override
+    public boolean isManaged() {
+        return leased;
+    }
+
+    @Override
     public boolean hasReadLeases() {
         return hasReadLeases;
     }

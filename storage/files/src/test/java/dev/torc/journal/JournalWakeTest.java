@@ -3,8 +3,11 @@ package dev.torc.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.storage.FaultyStorage;
 import dev.torc.storage.MemoryStorage;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When the disk's thread runs, and when commands are let in. */
@@ -39,6 +42,61 @@ class JournalWakeTest {
             f.nowNs += JournalFixture.SECOND_NS / 2;
             f.runDisk();
             assertThat(f.synced).isEqualTo(f.journal.endPosition());
+        }
+    }
+
+    @Test
+    void anAwaitedFrameIsWrittenAndReportedWhileASyncHangs() throws IOException {
+        try (JournalFixture f = new JournalFixture(storage, JournalFixture.small(FsyncPolicy.EVERYSEC))) {
+            List<Runnable> syncs = new ArrayList<>();
+            f.journal.syncOn(syncs::add);
+            f.set("a", "b");
+            long first = f.journal.endPosition();
+            f.runDisk();
+            f.nowNs += JournalFixture.SECOND_NS;
+            f.runDisk();
+
+            f.set("c", "d");
+            f.journal.writeSoon(f.journal.endPosition());
+            f.nowNs += 5 * JournalFixture.SECOND_NS;
+            f.runDisk();
+            long reported = f.synced;
+            long written = f.journal.writtenPosition();
+            int wakes = f.wakes;
+            f.journal.syncOn(Runnable::run);
+            syncs.forEach(Runnable::run);
+
+            assertThat(syncs).hasSize(1);
+            assertThat(written).isEqualTo(f.journal.endPosition());
+            assertThat(reported).as("reported, but not as synced").isZero().isLessThan(first);
+            assertThat(f.wakes).isEqualTo(wakes + 1);
+            f.runDisk();
+            assertThat(f.synced).isEqualTo(f.journal.endPosition());
+        }
+    }
+
+    @Test
+    void aSyncThatFailsLateLosesNoFrameThatWasWrittenMeanwhile() throws IOException {
+        FaultyStorage faulty = new FaultyStorage(storage);
+        try (JournalFixture f = new JournalFixture(faulty, JournalFixture.small(FsyncPolicy.NO))) {
+            List<Runnable> syncs = new ArrayList<>();
+            f.journal.syncOn(syncs::add);
+            f.set("a", "b");
+            f.journal.syncSoon(f.journal.endPosition());
+            f.runDisk();
+            f.set("c", "d");
+            f.runDisk();
+
+            faulty.failSyncs(true);
+            syncs.forEach(Runnable::run);
+            f.journal.runOnce(f.nowNs);
+            assertThat(f.journal.refusal()).isNotEmpty();
+
+            faulty.failSyncs(false);
+            f.nowNs += JournalFixture.SECOND_NS;
+            f.runDisk();
+            assertThat(f.synced).isEqualTo(f.journal.endPosition());
+            assertThat(JournalFixture.scan(storage)).isEqualTo(f.appended);
         }
     }
 

@@ -104,6 +104,7 @@ class StorageContractTest {
             byte[] model = new byte[0];
             try (StorageFile file = storage.createDirect("log", buffer, bufferBytes)) {
                 for (int i = 0; i < 200; i++) {
+                    file.usePageCache(random.nextBoolean());
                     if (random.nextInt(10) == 0) {
                         model = Arrays.copyOf(model, random.nextInt(model.length + 1));
                         file.truncate(model.length);

@@ -62,7 +62,7 @@ public final class TurnWrites {
 
     /** Whether every write except a fill waits, whatever its kind. */
     public boolean confirmsAllButFills() {
-        return server.cluster() != null && is("auto");
+        return server.replication().gate().isManaged() && is("auto");
     }
 
     /** Ends a client's turn, and returns whether its replies wait for all changes so far. */

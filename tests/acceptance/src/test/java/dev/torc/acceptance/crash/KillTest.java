@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * compared with the ledgers.
  *
  * <p>The system keeps what was handed to it, so with {@code everysec} and {@code no} only what was still in the process
- * is lost: what was appended since the last round of the journal's thread. {@code -Dtorc.kills=200} kills that often,
- * {@code -Dtorc.seed} replays a run's decisions, though not its timing.
+ * is lost: fills that were appended since the last round of the journal's thread. {@code -Dtorc.kills=200} kills that
+ * often, {@code -Dtorc.seed} replays a run's decisions, though not its timing.
  */
 @Large
 @Timeout(value = 1, unit = TimeUnit.HOURS)
@@ -230,7 +230,10 @@ class KillTest {
         pause(random, 500);
         server.kill();
         kills++;
-        return mode == Mode.ALWAYS && !begunAnew ? load.acknowledgedNow() : floors;
+        if (mode == Mode.SNAPSHOTS || begunAnew) {
+            return floors;
+        }
+        return mode == Mode.ALWAYS ? load.acknowledgedNow() : load.promisedNow();
     }
 
     /** From its end until the new one has its base, the old journal is what a crash leaves. */

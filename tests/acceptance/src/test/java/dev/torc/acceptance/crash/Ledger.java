@@ -29,6 +29,8 @@ final class Ledger {
     private static final long LONG_MS = 1_000_000_000;
     private static final int LARGE_BYTES = 50_000;
 
+    private static final List<String> NEVER_FILLS = List.of("APPEND", "SWAPDB", "FLUSHDB");
+
     /** One in this many writes swaps the databases. One in four times as many empties the first database. */
     private static final int SWAP_EVERY = 150;
 
@@ -221,6 +223,17 @@ final class Ledger {
             if (writes.get(i).isAcknowledgedBefore(ns)) {
                 count = i + 1;
             }
+        }
+        return count;
+    }
+
+    /** Returns how many writes there are up to the last acknowledged one that cannot be a fill or without effect. */
+    synchronized int promised() {
+        int count = writes.size();
+        while (count > 0
+                && !(writes.get(count - 1).state == Write.State.ACKNOWLEDGED
+                        && NEVER_FILLS.contains(writes.get(count - 1).words.getFirst()))) {
+            count--;
         }
         return count;
     }

@@ -124,6 +124,11 @@ final class Load {
         return ledgers.stream().map(ledger -> ledger.acknowledgedBefore(ns)).toList();
     }
 
+    /** Returns for each connection how many of its writes must survive the process, whatever the fsync policy. */
+    List<Integer> promisedNow() {
+        return ledgers.stream().map(Ledger::promised).toList();
+    }
+
     List<Integer> acknowledgedNow() {
         return acknowledgedBefore(System.nanoTime());
     }

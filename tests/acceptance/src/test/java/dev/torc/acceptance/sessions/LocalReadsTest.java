@@ -462,6 +462,22 @@ class LocalReadsTest {
         say(port, "CONFIG SET notify-keyspace-events K$");
     }
 
+    @Test
+    void withRequiredReplicasASubscriberHearsOfNoWriteThatMayBeUndone(@TempDir Path home) throws IOException {
+        try (SessionCluster own =
+                new SessionCluster(home, "local-reads yes", "min-replicas-to-ack 1", "replica-ack-timeout 500")) {
+            RespConnection writer = connect(own.primary().node().port());
+            RespConnection subscriber = connect(own.primary().node().port());
+            await().until(() -> info(writer, "replication", "read_lease_holders:") == 1);
+            say(subscriber, "SUBSCRIBE news");
+            own.stopManager();
+            own.primary().network().pause();
+            post(writer, "MULTI; LPUSH queue job; PUBLISH news queued; EXEC");
+
+            assertThat(subscriber.read()).isEqualTo(RespReply.END);
+        }
+    }
+
     /** Without the manager, the primary cannot drop its silent replica, so it acknowledges no write. */
     @Nightly
     @Test

@@ -44,6 +44,11 @@ public interface ReplyGate {
         return false;
     }
 
+    /** Whether this server leads under a lease from managers, who promote a replica when it fails. */
+    default boolean isManaged() {
+        return false;
+    }
+
     /** Whether this primary has read leases in use. Only committed changes are {@linkplain #isSafe safe} then. */
     default boolean hasReadLeases() {
         return false;
