@@ -4,9 +4,14 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.RespReader;
+import dev.torc.peers.RespReply;
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Slots;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,11 +66,38 @@ class DivergedWritesTest {
     }
 
     @Test
+    void pipingTheFileChangesNothingThatTheNewPrimaryHas() throws IOException {
+        old.ask("mset deleted 0 page:1 0");
+        part();
+        for (String command : List.of(
+                "swapdb 0 1",
+                "flushdb",
+                "mset changed stale gone stale deleted 1",
+                "del deleted",
+                "invalidate match p*")) {
+            assertThat(old.ask(command)).doesNotStartWith("-");
+        }
+        next.ask("mset changed newer deleted newer");
+        Path file = rejoin();
+        String prefix = file.getFileName().toString().replace('-', ':').replace(".resp", ":");
+        String copy = prefix + "{" + Slots.tagFor(Slots.ofLatin1("gone")) + "}:gone";
+
+        pipe(Files.readString(file, StandardCharsets.ISO_8859_1));
+
+        assertThat(next.ask("get changed")).isEqualTo("newer");
+        assertThat(next.ask("get deleted")).isEqualTo("newer");
+        assertThat(next.ask("exists both page:1")).isEqualTo(":2");
+        assertThat(next.ask("exists gone")).isEqualTo(":0");
+        assertThat(next.ask("renamenx " + copy + " gone")).isEqualTo(":1");
+        assertThat(next.ask("get gone")).isEqualTo("stale");
+    }
+
+    @Test
     void keysAndStringsCanBeReadInTheFile() throws IOException {
         part();
         old.ask("set greeting hello");
         assertThat(Files.readString(rejoin(), StandardCharsets.ISO_8859_1))
-                .contains("\r\nAPPLY\r\n$8\r\ngreeting\r\n")
+                .containsPattern("\r\nAPPLY\r\n.*\r\ndiverged:\\d+:\\{\\w+}:greeting\r\n")
                 .endsWith("hello\r\n");
     }
 
@@ -177,9 +209,30 @@ class DivergedWritesTest {
         }
     }
 
+    /** Accepts every change in a file: runs the echoed commands, and stores the copies under their keys' names. */
     private void replay(Path file) throws IOException {
+        InputStream in = new ByteArrayInputStream(Files.readAllBytes(file));
+        RespReader reader = new RespReader(in);
+        StringBuilder requests = new StringBuilder();
+        while (in.available() > 0) {
+            List<String> words =
+                    reader.next().items().stream().map(RespReply::text).toList();
+            if (words.getFirst().equals("ECHO")) {
+                requests.append(words.getLast()).append("\r\n");
+                continue;
+            }
+            requests.append("*" + words.size() + "\r\n");
+            for (String word : words) {
+                String own = word.replaceFirst("^diverged:\\d+:\\{\\w+}:", "");
+                requests.append("$" + own.length() + "\r\n" + own + "\r\n");
+            }
+        }
+        pipe(requests.toString());
+    }
+
+    private void pipe(String requests) throws IOException {
         try (TestClient pipe = next.connect()) {
-            pipe.send(Files.readString(file, StandardCharsets.ISO_8859_1) + "select 0\r\nset replayed 1\r\n");
+            pipe.send(requests + "select 0\r\nset replayed 1\r\n");
             awaitTrue(() -> next.ask("del replayed").equals(":1"));
         }
     }

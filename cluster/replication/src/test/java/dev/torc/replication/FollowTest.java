@@ -187,8 +187,8 @@ class FollowTest {
                     .findFirst()
                     .orElseThrow();
             pipe.send(Files.readString(saved, StandardCharsets.ISO_8859_1));
-            awaitTrue(() -> next.ask("get lost").equals("1"));
-            awaitTrue(() -> next.ask("hget fields a").equals("1"));
+            awaitTrue(() -> next.ask("dbsize").equals(":4"));
+            assertThat(next.ask("keys diverged:*:lost")).isEqualTo("*1");
         }
     }
 

@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the changes that only this server has before it copies another one's data. This server was primary, and its
- * last changes reached nobody. The file contains commands, so {@code redis-cli --pipe} can restore them. It has each
- * changed key once, with its current value.
+ * last changes reached nobody. The file contains commands, so {@code redis-cli --pipe} can load them. It has each
+ * changed key once, with its current value, under a new name. Nobody knows whether the new primary has changed the key
+ * since, so only an operator may replace it.
  */
 final class DivergedWrites {
     /** So many files are kept in a folder. */
@@ -65,7 +66,7 @@ final class DivergedWrites {
         boolean whole = false;
         try (FileChannel channel = FileChannel.open(file, CREATE, TRUNCATE_EXISTING, WRITE);
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
-                EntryCommands commands = new EntryCommands(keyspace, out)) {
+                EntryCommands commands = new EntryCommands(keyspace, out, "diverged:" + wallMs + ":")) {
             long count = changed == null ? writeAll(keyspace, commands) : write(keyspace, changed, commands);
             out.flush();
             channel.force(true); // the copy that follows deletes the journal
@@ -99,7 +100,7 @@ final class DivergedWrites {
 
     private static long write(Keyspace keyspace, ChangedKeys changed, EntryCommands to) throws IOException {
         for (ChangedKeys.Command command : changed.commands()) {
-            to.command(command.db(), command.words().toArray(String[]::new));
+            to.echo(command.db(), command.words().toArray(String[]::new));
         }
         writePatterns(keyspace, to);
         for (Map.Entry<Integer, Set<String>> names : changed.names().entrySet()) {
@@ -113,7 +114,7 @@ final class DivergedWrites {
     /** Writes the patterns that have not finished. They come ahead of the keys, so that later values stay. */
     private static void writePatterns(Keyspace keyspace, EntryCommands to) throws IOException {
         for (Notes.Note note : keyspace.notes().of(Notes.MATCH)) {
-            to.command(note.db(), "INVALIDATE", "MATCH", note.text().substring(Notes.MATCH.length()));
+            to.echo(note.db(), "INVALIDATE", "MATCH", note.text().substring(Notes.MATCH.length()));
         }
     }
 
@@ -121,13 +122,13 @@ final class DivergedWrites {
     private static long writeAll(Keyspace keyspace, EntryCommands to) throws IOException {
         record Name(int db, String text) {}
         for (Notes.Note note : keyspace.notes().of(Notes.FUNCTION)) {
-            to.command(0, "FUNCTION", "LOAD", "REPLACE", note.text().substring(Notes.FUNCTION.length()));
+            to.echo(0, "FUNCTION", "LOAD", "REPLACE", note.text().substring(Notes.FUNCTION.length()));
         }
         for (Notes.Note note : keyspace.notes().of(Notes.SHIELD)) {
-            to.command(0, ChangedKeys.shieldCommand(note.text(), note.number()).toArray(String[]::new));
+            to.echo(0, ChangedKeys.shieldCommand(note.text(), note.number()).toArray(String[]::new));
         }
         for (Notes.Note note : keyspace.notes().of(Notes.INDEX)) {
-            to.command(0, ChangedKeys.indexCommand(note.text(), note.number()).toArray(String[]::new));
+            to.echo(0, ChangedKeys.indexCommand(note.text(), note.number()).toArray(String[]::new));
         }
         writePatterns(keyspace, to);
         RangeWalk walk = new RangeWalk(keyspace);

@@ -4,19 +4,30 @@ import dev.torc.journal.Effects;
 import dev.torc.journal.EntryPieces;
 import dev.torc.links.Buffer;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.text.QuotedWords;
 import dev.torc.snapshot.SnapshotSink;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Writes commands in RESP that give another server the entries of this one: an ENTRY APPLY for each piece. */
+/**
+ * Writes commands in RESP that give another server copies of this one's entries: an ENTRY APPLY for each piece. They
+ * cannot harm that server's own data, because each copy has a new name, and all other changes are only echoed.
+ */
 final class EntryCommands implements AutoCloseable {
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:*{}-]+");
+
     private final Keyspace keyspace;
     private final OutputStream out;
+    private final String prefix;
     private final EntryPieces pieces;
 
     /** The effects of one piece. They are written to the file after the partition is unlocked. */
@@ -24,20 +35,27 @@ final class EntryCommands implements AutoCloseable {
 
     private int selected = -1;
 
-    EntryCommands(Keyspace keyspace, OutputStream out) {
+    /** @param prefix begins the name of each copy; without braces */
+    EntryCommands(Keyspace keyspace, OutputStream out, String prefix) {
+        this.prefix = prefix;
         this.keyspace = keyspace;
         this.out = out;
         this.pieces = new EntryPieces(keyspace.pages());
         this.effects = new Buffer(keyspace.pages());
     }
 
-    /** Writes a command in a database. Each character is one byte. */
-    void command(int db, String... words) throws IOException {
-        begin(db, words.length, words);
+    /** Writes an ECHO of a command in a database, as it would be typed in redis-cli. Each character is one byte. */
+    void echo(int db, String... words) throws IOException {
+        String typed = Stream.of(words)
+                .map(word -> PLAIN.matcher(word).matches() ? word : QuotedWords.quote(word))
+                .collect(Collectors.joining(" "));
+        begin(db, 2, "ECHO", typed);
     }
 
-    /** Writes the commands that store a key's entry, or the one that deletes the key if it has none. */
+    /** Writes the commands that store a copy of a key's entry, or echoes DEL if it has none. */
     void key(int db, String name) throws IOException {
+        // The hash tag keeps the slot, so that the copy goes to the same shard and can be renamed to the key.
+        String copyName = prefix + "{" + Slots.tagFor(Slots.ofLatin1(name)) + "}:" + name;
         try (NativeBuffer copy = NativeBuffer.copyOf(name);
                 pieces) {
             Key key = new Key().set(copy.address(), name.length(), keyspace.hasher());
@@ -67,10 +85,11 @@ final class EntryCommands implements AutoCloseable {
                     }
                 }
                 hasMore = isFrozen ? pieces.next(this::add) : hasMore;
-                apply(db, name);
+                apply(db, copyName);
             }
             if (hasMore) {
-                command(db, "DEL", name);
+                begin(db, 2, "DEL", copyName); // it may have got some pieces
+                echo(db, "DEL", name);
             }
         }
     }
@@ -94,7 +113,7 @@ final class EntryCommands implements AutoCloseable {
     private void begin(int db, int count, String... words) throws IOException {
         if (db != selected) {
             selected = db;
-            command(db, "SELECT", Integer.toString(db));
+            begin(db, 2, "SELECT", Integer.toString(db));
         }
         line("*" + count);
         for (String word : words) {

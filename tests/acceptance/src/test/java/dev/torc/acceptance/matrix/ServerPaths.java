@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.matrix.DataPath.Arrival;
 import dev.torc.peers.Forwarder;
 import dev.torc.peers.RespReader;
-import dev.torc.peers.RespReply;
+import dev.torc.protocol.text.QuotedWords;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -163,12 +164,19 @@ final class ServerPaths {
         return Arrival.at(next);
     }
 
+    /** Accepts every change in a file: the echoed commands, and the copies under their keys' names. */
     private static List<List<String>> commandsIn(Path file) throws IOException {
         InputStream in = new ByteArrayInputStream(Files.readAllBytes(file));
         RespReader reader = new RespReader(in);
         List<List<String>> commands = new ArrayList<>();
         while (in.available() > 0) {
-            commands.add(reader.next().items().stream().map(RespReply::text).toList());
+            List<String> words = reader.next().items().stream()
+                    .map(word -> word.text().replaceFirst("^diverged:\\d+:\\{\\w+}:", ""))
+                    .toList();
+            commands.add(
+                    words.getFirst().equals("ECHO")
+                            ? Objects.requireNonNull(QuotedWords.split(words.getLast()))
+                            : words);
         }
         return commands;
     }
