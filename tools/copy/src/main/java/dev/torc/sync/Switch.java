@@ -4,6 +4,7 @@ import dev.torc.copy.Audit;
 import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.FatalException;
 import dev.torc.copy.Loss;
+import dev.torc.copy.scan.Filter;
 import dev.torc.nodes.NodeClient;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Switches applications over to the target. All keys are compared while the source's writers still go on. Then the
  * writers are paused, the target catches up, and the keys that have changed there meanwhile are compared. So the pause
- * does not grow with the number of keys.
+ * does not grow with the number of keys. Before the pause ends, a {@link WriteFence} makes the paused writes fail.
  */
 final class Switch {
     private static final long LOOK_MS = 20;
@@ -28,25 +29,38 @@ final class Switch {
     private static final int ROUNDS_MAX = 5;
     private static final int NAMED_MAX = 5;
 
+    /** How long a temporary fence outlasts the pause, for the requests that were pipelined behind a paused one. */
+    private static final long DRAIN_MS = 1_000;
+
     private final Job job;
+    private final boolean fences;
     private final int seconds;
     private final Set<Loss> accepted;
     private final Progress progress;
     private final Audit audit;
 
     private final List<Node> paused = new CopyOnWriteArrayList<>();
+    private final List<WriteFence> raised = new CopyOnWriteArrayList<>();
     private String pausedProcesses = "";
     private long pausedNanos;
     private @Nullable IOException failure;
     private String verdict = "";
 
     /** @param seconds how long writers are paused */
-    Switch(Job job, int seconds, Set<Loss> accepted, Progress progress, Audit audit) {
+    Switch(Job job, int seconds, boolean fences, Set<Loss> accepted, Progress progress, Audit audit) {
         this.job = job;
         this.seconds = seconds;
+        this.fences = fences;
         this.accepted = accepted;
         this.progress = progress;
         this.audit = audit;
+    }
+
+    /** Fails if the source cannot be fenced, so that the user need not wait for the copy to learn that. */
+    void requirePossible() throws IOException {
+        for (Node node : fences && seconds > 0 ? job.from().map().primaries() : List.<Node>of()) {
+            new WriteFence(job.from().access(), node).requirePossible();
+        }
     }
 
     /** Runs beside the copy, and ends it. */
@@ -135,10 +149,14 @@ final class Switch {
                     comparison.count() == 1 ? "differs" : "differ",
                     String.join("\n", comparison.lines(NAMED_MAX))));
         }
+        for (Node node : fences ? paused : List.<Node>of()) {
+            raised.add(new WriteFence(job.from().access(), node));
+            raised.getLast().raise();
+        }
         if (!audit.sourceProcesses().equals(pausedProcesses)) {
             throw new IOException("the source has changed primaries, whose writers are not paused. Start again");
         }
-        double left = seconds - (System.nanoTime() - pausedNanos) / 1e9;
+        double left = secondsLeft();
         if (left <= 0) {
             throw new IOException(
                     "the target caught up only after the source's writers had resumed (expected: within --switch "
@@ -146,11 +164,46 @@ final class Switch {
         }
         return String.format(
                 Locale.ROOT,
-                "Now: the target has %s. Writers at the source wait for %.1f more seconds: let applications use %s. What"
-                        + " is written to the source later is not copied.",
+                "Now: the target has %s. Writers at the source wait for %.1f more seconds: let applications use %s. %s",
                 progress.losses().count() == 0 ? "everything" : "all but what is named as not copied",
                 left,
-                job.to());
+                job.to(),
+                afterThePause());
+    }
+
+    private double secondsLeft() {
+        return seconds - (System.nanoTime() - pausedNanos) / 1e9;
+    }
+
+    private String afterThePause() {
+        String notCopied = "What is written to the source later is not copied.";
+        if (raised.isEmpty()) {
+            return notCopied;
+        }
+        return keepsOtherKeys()
+                ? "Then their writes fail, and this command exits. " + notCopied
+                : "Then the source refuses all writes, until its primaries get "
+                        + raised.getFirst().liftCommand() + ".";
+    }
+
+    private boolean keepsOtherKeys() {
+        return !job.filter().equals(Filter.ALL);
+    }
+
+    /** After a switch of only some keys, waits until the paused writes have failed, and lets the source continue. */
+    void releaseOtherKeys() throws IOException {
+        if (verdict.isEmpty() || raised.isEmpty() || !keepsOtherKeys()) {
+            return;
+        }
+        try {
+            while (secondsLeft() > 0 && !progress.isStopped()) {
+                Progress.pause(LOOK_MS);
+            }
+            unpause();
+            Progress.pause(DRAIN_MS);
+        } finally {
+            liftFences();
+        }
     }
 
     /**
@@ -169,7 +222,24 @@ final class Switch {
 
     /** Lets the source's writers go on, unless the switch has succeeded. */
     void resumeUnlessDone() {
-        for (Node node : verdict.isEmpty() ? paused : List.<Node>of()) {
+        if (verdict.isEmpty()) {
+            liftFences();
+            unpause();
+        }
+    }
+
+    private void liftFences() {
+        for (WriteFence fence : raised) {
+            try {
+                fence.lift();
+            } catch (IOException e) {
+                job.messages().accept("the source refuses writes until " + fence.liftCommand() + ": " + e.getMessage());
+            }
+        }
+    }
+
+    private void unpause() {
+        for (Node node : paused) {
             try (NodeClient client = job.from().access().connect(node)) {
                 client.call("CLIENT", "UNPAUSE");
             } catch (IOException e) {

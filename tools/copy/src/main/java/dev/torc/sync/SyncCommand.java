@@ -97,9 +97,12 @@ public final class SyncCommand extends TerminalCommand {
             paramLabel = "SECONDS",
             description = {
                 "cut over: once the target has caught up and matches, pause the source's writers for"
-                        + " this long, say when to switch, and exit"
+                        + " this long, say when to switch, and exit. The paused writes fail"
             })
     private int switchSeconds;
+
+    @Option(names = "--no-fence", description = "let the source accept writes after --switch, which are not copied")
+    private boolean leavesUnfenced;
 
     @Option(names = "--once", description = "exit when the target has caught up, without pausing writers")
     private boolean once;
@@ -197,7 +200,8 @@ public final class SyncCommand extends TerminalCommand {
             // Only --once needs a new copy to learn what is still missing. The switch compares all keys.
             List<Matcher> lines = positions.resume(audit, "", loss -> !once || accepted.contains(loss), this::tell);
             SyncRun run = new SyncRun(job, positions, found.targetKeys() > 0 ? lines : List.of(), progress, audit);
-            Switch change = new Switch(job, switchSeconds, accepted, progress, audit);
+            Switch change = new Switch(job, switchSeconds, !leavesUnfenced, accepted, progress, audit);
+            change.requirePossible();
             try {
                 run.run(() -> show(line, progress), switchSeconds > 0 ? change::run : () -> endOnce(progress));
                 if (once && progress.hasEnded()) {
@@ -212,6 +216,8 @@ public final class SyncCommand extends TerminalCommand {
             if (!now.isEmpty()) {
                 print(now);
                 positions.delete(); // the target is independent from now on
+                terminal.out().flush();
+                change.releaseOtherKeys();
             }
             print(json ? progress.json().toString() : "Stopped: " + progress.line());
             if (once) {

@@ -274,6 +274,15 @@ class LossesTest {
     }
 
     @Test
+    void aSingleCopyFailsIfTheTargetEvicts() throws IOException {
+        RedisServer source = lab.start("redis7", "--enable-debug-command", "yes");
+        source.command("DEBUG", "POPULATE", "400", "key", "10000");
+        int target = lab.port("torc");
+        ask(target, "CONFIG", "SET", "maxmemory", "2mb", "maxmemory-policy", "allkeys-lru");
+        assertThat(run(source.port(), target, "--once")).startsWith("1 ").contains("--accept-loss evicted");
+    }
+
+    @Test
     void theSwitchComparesAllKeys(@TempDir Path files) throws IOException {
         RedisServer source = lab.start("redis7", "--enable-debug-command", "yes");
         RedisServer target = lab.start("redis7");
@@ -300,6 +309,7 @@ class LossesTest {
         assertThat(ask(target, "AUTH", "ann", "secret")).startsWith("WRONGPASS");
 
         source.command("CLIENT", "UNPAUSE");
+        source.command("CONFIG", "SET", "min-replicas-to-write", "0");
         assertThat(run(source.port(), target, "--once", "--users")).startsWith("0 ");
         assertThat(ask(target, "AUTH", "ann", "secret")).isEqualTo("OK");
         assertThat(ask(target, "ACL", "DRYRUN", "ann", "SET", "b1", "v")).isEqualTo("OK");

@@ -63,7 +63,7 @@ class MigrationPageTest {
     private static void count(int port, AtomicBoolean isOver) {
         try (RespConnection connection = new RespConnection("127.0.0.1", port, 120_000)) {
             while (!isOver.get()) {
-                connection.expect("INCR", "counter");
+                assertThat(connection.call("INCR", "counter").text()).matches("\\d+|NOREPLICAS .*");
             }
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
@@ -90,6 +90,7 @@ class MigrationPageTest {
             isOver.set(true);
             old.command("CLIENT", "UNPAUSE");
             writer.join();
+            old.command("CONFIG", "SET", "min-replicas-to-write", "0");
             old.command("FLUSHALL");
             run(commands.get(3), old, cluster, SWITCH);
             assertThat(old.command("DBSIZE")).isEqualTo(keys);
