@@ -18,7 +18,7 @@ public record ClusterScope(Settings settings) {
             Set.of("network-memory", "repl-backlog-size", "maxclients", "ssd-daily-writes");
 
     private static final Pattern PER_DEPLOYMENT =
-            Pattern.compile("maxmemory|min-replicas-to-.*|region.*|masteruser|cluster-preferred-endpoint-type");
+            Pattern.compile("maxmemory|region.*|masteruser|cluster-preferred-endpoint-type");
 
     private static final Set<String> EQUAL_AT_START =
             Set.of("appendonly", "databases", "cluster-databases", "cluster-whole-databases");
@@ -45,7 +45,7 @@ public record ClusterScope(Settings settings) {
         return settings.find(name) instanceof Setting<?> setting && refusal(setting) == null;
     }
 
-    /** Returns whether a cluster-wide value also suits a cluster with other machines, replicas or regions. */
+    /** Returns whether a cluster-wide value also suits a cluster with other machines or regions. */
     public static boolean isPortable(String name) {
         return !SIZED_BY_MACHINE.contains(name) && !PER_DEPLOYMENT.matcher(name).matches();
     }

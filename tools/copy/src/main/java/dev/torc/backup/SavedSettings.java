@@ -9,8 +9,10 @@ import dev.torc.settings.ClusterScope;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.notes.Notes;
 import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +28,9 @@ import java.util.function.Consumer;
 record SavedSettings(Map<String, String> values) {
     /** First word of a setting's note. The name, a space and the value follow. Only backups have such notes. */
     static final String NOTE = "setting ";
+
+    /** Without these the target would be less durable than the source, and with too few replicas it could not write. */
+    private static final List<String> REPLICA_COUNTS = List.of("min-replicas-to-ack", "min-replicas-to-write");
 
     static final SavedSettings NONE = new SavedSettings(Map.of());
 
@@ -64,13 +69,32 @@ record SavedSettings(Map<String, String> values) {
                 .toList();
     }
 
-    /** @param remarks gets a sentence for each setting that the target did not have already */
+    /**
+     * @param remarks gets a sentence for each setting that the target did not have already
+     * @throws IOException before anything changes if the target has too few replicas for the settings
+     */
     void restore(ClusterClient target, RestoreOptions options, Consumer<String> remarks) throws IOException {
+        for (String name : REPLICA_COUNTS) {
+            if (values.get(name) instanceof String count && !options.leavesSettings) {
+                requireReplicas(target, name, Long.parseLong(count));
+            }
+        }
         for (Map.Entry<String, String> each : values.entrySet()) {
             String remark = target.atSlot(0, node -> restore(each.getKey(), each.getValue(), node, options));
             if (!remark.isEmpty()) {
                 remarks.accept(VisibleText.of(remark));
             }
+        }
+    }
+
+    private static void requireReplicas(ClusterClient target, String name, long count) throws IOException {
+        long replicas =
+                Collections.min(target.atAll(node -> node.info("replication").number("connected_slaves")));
+        if (replicas < count
+                && target.atSlot(0, node -> isSupportedBy(node) && !read(node).containsKey(name))) {
+            throw new IOException("the backup has " + name + " " + count + ", but a shard of the target has "
+                    + Plural.of(replicas, "replica") + ". Start more, or give the target a value of its own first:"
+                    + " torc cluster config set " + name + " " + replicas);
         }
     }
 
