@@ -161,8 +161,10 @@ public final class Restore {
             losses.lines().forEach(line -> remarks.add(VisibleText.of(line)));
             Set<Loss> failures = losses.reasons();
             failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES, Loss.SHIELD_RULES, Loss.INDEXES));
-            if (options.replaces) {
-                failures.remove(Loss.EVICTED); // a cache in use evicts all the time
+            if (options.acceptsEvictions) {
+                failures.remove(Loss.EVICTED);
+            } else if (failures.contains(Loss.EVICTED)) {
+                remarks.add(TargetMonitor.EVICTION_ADVICE);
             }
             return new Result(written.stream().reduce(0L, Long::sum), expired.get(), remarks, failures.isEmpty());
         }

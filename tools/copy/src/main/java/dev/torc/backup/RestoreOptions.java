@@ -7,6 +7,9 @@ public final class RestoreOptions {
     @Option(names = "--replace", description = "allow a non-empty target, and overwrite matching keys")
     boolean replaces;
 
+    @Option(names = "--accept-evictions", description = "succeed although the target evicts keys meanwhile")
+    boolean acceptsEvictions;
+
     @Option(names = "--no-users", description = "do not restore users")
     boolean leavesUsers;
 

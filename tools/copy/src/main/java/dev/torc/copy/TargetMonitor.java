@@ -13,6 +13,10 @@ public final class TargetMonitor {
     /** Most times that warm and restore write everything. */
     public static final int COPIES_MAX = 3;
 
+    /** What to tell a user after evictions. No server tells whether it has evicted the copied keys or its own. */
+    public static final String EVICTION_ADVICE =
+            "The target is too small for all keys. Raise its maxmemory, or add --accept-evictions if it is a full cache";
+
     private final ClusterClient target;
     final List<String> processes;
     final long evictedBefore;

@@ -92,6 +92,9 @@ public final class WarmCommand extends TerminalCommand {
             description = "skip values that the target cannot store, and list them at the end")
     private boolean skipsUnsupported;
 
+    @Option(names = "--accept-evictions", description = "succeed although the target evicts keys meanwhile")
+    private boolean acceptsEvictions;
+
     @Option(
             names = "--max-rate",
             paramLabel = "BYTES",
@@ -132,6 +135,9 @@ public final class WarmCommand extends TerminalCommand {
                         Audit audit = new Audit(source, target, replaces, addsUsers, losses)) {
                     new Pass(copier, losses, file, rate).run(source, filter, databases, audit, progress);
                 }
+                if (losses.count(Loss.EVICTED) > 0 && !acceptsEvictions) {
+                    throw new IOException(TargetMonitor.EVICTION_ADVICE);
+                }
                 return ExitCode.OK;
             });
         } catch (IOException e) {
@@ -168,7 +174,7 @@ public final class WarmCommand extends TerminalCommand {
                 throws IOException {
             audit.run();
             String processes = audit.sourceProcesses(); // SCAN's cursors stay valid only while a server runs
-            file.resume(audit, processes, loss -> loss != Loss.TYPES || skipsUnsupported, terminal::fail)
+            file.resume(audit, processes, this::accepts, terminal::fail)
                     .forEach(line -> lines.put(line.group(1), line.group()));
             double all = Math.max(1, databases.values().stream().reduce(0L, Long::sum));
             List<Node> primaries = source.map().primaries();
@@ -215,6 +221,10 @@ public final class WarmCommand extends TerminalCommand {
                     Plural.grouped(bytes, "byte was", "bytes were"));
             losses.lines().forEach(line -> out.println(VisibleText.of(line)));
             out.flush();
+        }
+
+        private boolean accepts(Loss loss) {
+            return (loss != Loss.TYPES || skipsUnsupported) && (loss != Loss.EVICTED || acceptsEvictions);
         }
 
         private void copy(NodeClient client, KeyFetch fetch, List<DatabaseKey> left) throws IOException {

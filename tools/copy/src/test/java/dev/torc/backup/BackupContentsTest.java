@@ -374,6 +374,11 @@ class BackupContentsTest {
         CommandRunner restore = restore();
         assertThat(restore.exitCode()).isOne();
         assertThat(restore.out()).contains("keys that the target has evicted");
+
+        CommandRunner again = restore("--replace");
+        assertThat(again.exitCode()).isOne();
+        assertThat(again.out()).contains("keys that the target has evicted", "--accept-evictions");
+        assertThat(restore("--replace", "--accept-evictions").exitCode()).isZero();
     }
 
     @Test

@@ -88,6 +88,21 @@ class WarmCommandTest {
     }
 
     @Test
+    void failsIfTheTargetEvictsUnlessThatIsAccepted() throws IOException {
+        Node from = servers.start();
+        Node to = servers.start();
+        for (int i = 0; i < 100; i++) {
+            ask(from, "SETRANGE", "key" + i, "200000", "x");
+        }
+        ask(to, "CONFIG", "SET", "maxmemory", "10mb", "maxmemory-policy", "allkeys-lru");
+
+        assertThat(execute(new StringWriter(), "--from", address(from), "--to", address(to)))
+                .isOne();
+        assertThat(errors.toString()).contains("--accept-evictions");
+        assertThat(warm(from, to, "--accept-evictions")).contains("keys that the target has evicted");
+    }
+
+    @Test
     void copiesFunctionsAndKeepsThoseOfTheTarget() throws IOException {
         Node from = servers.start();
         Node to = servers.start();
