@@ -46,11 +46,13 @@ import picocli.CommandLine.ExitCode;
             "Examples:",
             "  torc server",
             "  torc server my.conf --port 7000 --maxmemory 2gb",
-            "  torc server --save \"\" --appendonly no",
+            "  torc server --save \"\"",
             "  torc server -m 1024 -p 11211",
             "",
             "By default it listens on port 6379, uses up to 75%% of the memory for data, and",
             "then evicts the least used keys (--maxmemory 0 removes the limit).",
+            "It journals every write to the current directory, unless you pass --appendonly no",
+            "(snapshots only) or --save \"\" (memory only).",
             "docs/settings.md lists all settings.",
             "",
             "Exit code: 0 after SHUTDOWN, SIGTERM or SIGINT; 1 for an invalid setting, if the",
@@ -90,6 +92,7 @@ final class ServerCommand implements Callable<Integer> {
             configuration = ServerConfiguration.read(commandLine, System.in);
             settings.load(
                     configuration.text(), configuration.options(), new IncludedFiles(), commands.table()::hasSpec);
+            settings.persistence.journalByDefault();
             MemoryNeed.ofThisProcess(settings).divide(MachineMemory.bytes());
         } catch (SettingsException e) {
             System.err.println(text(e.getMessage()));

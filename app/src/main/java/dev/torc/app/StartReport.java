@@ -35,9 +35,9 @@ record StartReport(Settings settings, Logger log) {
         }
         PersistenceSettings persistence = settings.persistence;
         Path directory = FileNames.path(persistence.directory.value());
-        boolean writes =
-                persistence.appendOnly.isOn() || !persistence.save.value().isEmpty();
-        if (writes && Files.isDirectory(directory) && !Files.isWritable(directory)) {
+        boolean onlySaves =
+                !persistence.appendOnly.isOn() && !persistence.save.value().isEmpty();
+        if (onlySaves && Files.isDirectory(directory) && !Files.isWritable(directory)) {
             log.warn(
                     "The directory {} cannot be written, so nothing will be saved. Change its owner, or set dir",
                     directory);
@@ -96,7 +96,10 @@ record StartReport(Settings settings, Logger log) {
         Path directory = FileNames.path(persistence.directory.value());
         Path journal = directory.resolve(FileNames.path(persistence.journalDirectory.value()));
         if (has(journal, name -> name.matches("base-.*\\.rdb"))) {
+            // Otherwise the start itself chooses between the dump and the journal.
             return persistence.appendOnly.isOn()
+                            || !persistence.save.value().isEmpty()
+                            || Files.exists(directory.resolve(FileNames.path(persistence.snapshotFile.value())))
                     ? ""
                     : "The journal in " + journal
                             + " is not loaded, since appendonly is no. If the data that you expect is"

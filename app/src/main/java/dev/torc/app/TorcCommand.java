@@ -15,6 +15,7 @@ import dev.torc.app.shield.ShieldCommand;
 import dev.torc.app.up.OptionsFile;
 import dev.torc.app.up.RecoverCommand;
 import dev.torc.app.up.RejoinCommand;
+import dev.torc.app.up.TrialLoadCommand;
 import dev.torc.app.up.UpCommand;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
@@ -65,6 +66,7 @@ import picocli.CommandLine.Model.OptionSpec;
             PlanCommand.class,
             KubernetesCommand.class,
             ConvertAofCommand.class,
+            TrialLoadCommand.class,
             LauncherCommand.Test.class,
             LauncherCommand.Lint.class,
             LauncherCommand.Package.class,

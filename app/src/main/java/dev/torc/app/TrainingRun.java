@@ -78,8 +78,8 @@ public final class TrainingRun {
         Thread.ofPlatform().daemon().name("training-client").start(new TrainingRun(port)::visit);
         CompletableFuture.delayedExecutor(TIME_LIMIT_SECONDS, TimeUnit.SECONDS, Runnable::run)
                 .execute(() -> fail("not done within " + TIME_LIMIT_SECONDS + " s"));
-        String settings =
-                "--port " + port + " --bind 127.0.0.1 --rehearsal no --enable-debug-command local --dir " + DIRECTORY;
+        String settings = "--port " + port
+                + " --bind 127.0.0.1 --rehearsal no --appendonly no --enable-debug-command local --dir " + DIRECTORY;
         Main.main((ServerCommand.NAME + " " + settings).split(" "));
     }
 

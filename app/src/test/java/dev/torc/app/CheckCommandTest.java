@@ -143,9 +143,22 @@ class CheckCommandTest {
                 .anyMatch(line -> line.matches("  journal-\\d+-000\\.log +\\d+ bytes  from position 0"))
                 .anyMatch(line -> line.startsWith("with appendonly yes, a start loads base-")
                         && line.contains(" (2 keys) and 3 changes in 2 groups of the journal, up to position "))
-                .contains("with appendonly no, a start loads dump.rdb (2 keys)");
+                .contains("with appendonly no, a start reads the same files, because the journal is newer");
         assertThat(contents()).isEqualTo(before);
         assertThat(keysAfterStart(true)).isEqualTo(":5");
+    }
+
+    @Test
+    void aDumpThatTheJournalDoesNotIncludeIsAConflict() throws IOException {
+        twoKeysAndTwoGroups();
+        byte[] backup = Files.readAllBytes(directory.resolve("dump.rdb"));
+        run(true, "save");
+        Files.write(directory.resolve("dump.rdb"), backup);
+
+        CommandRunner run = check();
+
+        assertThat(run.exitCode()).isEqualTo(REFUSES);
+        assertThat(run.out()).contains("with appendonly yes, a start refuses the directory: either ");
     }
 
     @Test
@@ -179,7 +192,7 @@ class CheckCommandTest {
                 .contains("DAMAGED at offset 4096")
                 .containsPattern("yes, a start refuses journal file '" + journal.getFileName()
                         + "', offset 4096: .*0 groups before it")
-                .contains("no, a start loads dump.rdb");
+                .contains("no, a start reads the same files");
         assertThatThrownBy(() -> start(true)).hasMessageContaining("offset 4096");
     }
 
@@ -190,10 +203,9 @@ class CheckCommandTest {
 
         CommandRunner snapshot = check();
         assertThat(snapshot.exitCode()).isEqualTo(REFUSES);
-        assertThat(snapshot.out())
-                .containsPattern("no, a start refuses dump\\.rdb: .* at offset \\d+")
-                .contains("yes, a start loads base-");
+        assertThat(snapshot.out()).containsPattern("dump\\.rdb .* DAMAGED .* at offset \\d+");
         assertThatThrownBy(() -> start(false)).hasMessageContaining("dump.rdb");
+        Files.delete(directory.resolve("dump.rdb"));
         assertThat(keysAfterStart(true)).isEqualTo(":5");
 
         change(file("base-"), 20);

@@ -16,7 +16,7 @@ class StartReportTest {
 
     private String warning(String appendOnly) throws IOException {
         Settings settings = new Settings(directory.toString());
-        settings.load("appendonly " + appendOnly, _ -> "", _ -> true);
+        settings.load("save \"\"\nappendonly " + appendOnly, _ -> "", _ -> true);
         return new StartReport(settings, NOPLogger.NOP_LOGGER).unreadJournal();
     }
 

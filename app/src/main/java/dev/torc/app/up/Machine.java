@@ -202,15 +202,18 @@ final class Machine {
         if (LinkProbe.of(self.isLoopback() ? self.host() : "127.0.0.1", self.port()) == LinkProbe.ACCEPTED) {
             throw new IOException("port " + self.port() + " is in use. Stop the server that owns " + file + " first");
         }
+        AofConverter converter = new AofConverter(new MemoryPlan(options), directory, notices);
         if (!StoredData.isRedisAof(file)) {
+            if (!converter.requireFit(file, file, stopped)) {
+                return false;
+            }
             refound(self);
             notices.log("The new cluster adopts " + data.adopt() + ", which is now in " + directory.node() + ".");
             return true;
         }
-        AofConverter converter = new AofConverter(new MemoryPlan(options), directory, notices);
         FileTime written = StoredData.lastChange(file);
         Path dump = converter.convert(file, stopped);
-        if (dump == null) {
+        if (dump == null || !converter.requireFit(dump, file, stopped)) {
             return false;
         }
         if (!StoredData.lastChange(file).equals(written)) {

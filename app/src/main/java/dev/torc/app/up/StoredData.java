@@ -1,16 +1,15 @@
 package dev.torc.app.up;
 
+import dev.torc.persistence.DumpMarks;
 import dev.torc.persistence.RedisFiles;
 import dev.torc.settings.Settings;
+import dev.torc.storage.FileStorage;
+import dev.torc.storage.Storage;
 import dev.torc.storage.WholeFile;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.TopologyFormat;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -22,8 +21,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class StoredData {
     /** A dump this soon after the journal's last write comes from the same run, typically from its shutdown. */
     private static final long SAME_RUN_MS = 60_000;
-
-    /** The RDB field "ctime", in Unix seconds. */
-    private static final Pattern DUMP_START = Pattern.compile("(?s)\\xFA\\x05ctime\\xC2(.{4})");
-
-    private static final int DUMP_HEADER_BYTES = 256;
 
     private final UpDirectory directory;
     private final Path dump;
@@ -156,6 +148,21 @@ final class StoredData {
                 return file;
             }
         }
+        if (Files.exists(dump) && Files.isDirectory(journal) && !isRedisAof(journal)) {
+            boolean isEmpty = !contains(journal, "(?!torc\\.lock|dump-).*");
+            if (isEmpty || (contains(journal, "begin-.*") && !contains(journal, "base-.*"))) {
+                return dump;
+            }
+            try (Storage files = FileStorage.openShared(journal);
+                    Storage root = FileStorage.openShared(directory.root())) {
+                DumpMarks marks = new DumpMarks(files, root, dump.toFile().getName());
+                if (marks.includesDump()) {
+                    return journal;
+                } else if (marks.exist()) {
+                    throw new IOException(marks.conflict());
+                }
+            }
+        }
         // A dump may be newer than the journal and still lack the writes that arrived while it was saved.
         if (newest.equals(dump) && Files.exists(journal) && !filesIn(journal).isEmpty() && !isRedisAof(journal)) {
             if (lastChange(dump).toMillis() - lastChange(journal).toMillis() > SAME_RUN_MS) {
@@ -182,14 +189,9 @@ final class StoredData {
 
     /** A dump has the data from when its save began, whereas its modification time is when that ended. */
     private boolean wasWrittenDuringDump(Path aof) throws IOException {
-        try (InputStream in = Files.newInputStream(dump)) {
-            byte[] header = in.readNBytes(DUMP_HEADER_BYTES);
-            Matcher field = DUMP_START.matcher(new String(header, StandardCharsets.ISO_8859_1));
-            return field.find()
-                    && lastChange(aof).to(TimeUnit.SECONDS)
-                            >= ByteBuffer.wrap(header)
-                                    .order(ByteOrder.LITTLE_ENDIAN)
-                                    .getInt(field.start(1));
+        try (Storage root = FileStorage.openShared(directory.root())) {
+            long startSeconds = DumpMarks.startSeconds(root, dump.toFile().getName());
+            return startSeconds != 0 && lastChange(aof).to(TimeUnit.SECONDS) >= startSeconds;
         }
     }
 

@@ -19,7 +19,7 @@ final class NoStorage implements Storage {
 
     @Override
     public StorageFile create(String name) {
-        File file = new File();
+        File file = new File(name.endsWith(".rdb"));
         files.put(name, file);
         return file;
     }
@@ -71,7 +71,14 @@ final class NoStorage implements Storage {
     public void close() {}
 
     static final class File implements StorageFile {
+        /** The server reads the ends of a dump to identify it. */
+        private final boolean readsAsEmpty;
+
         private long size;
+
+        File(boolean readsAsEmpty) {
+            this.readsAsEmpty = readsAsEmpty;
+        }
 
         @Override
         public synchronized long append(long address, long length) {
@@ -81,6 +88,9 @@ final class NoStorage implements Storage {
 
         @Override
         public long read(long offset, long address, long length) throws IOException {
+            if (readsAsEmpty) {
+                return 0;
+            }
             throw new IOException("the files of a rehearsal have no bytes");
         }
 

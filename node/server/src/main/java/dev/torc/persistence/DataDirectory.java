@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   appenddirname/         the journal's
  * </pre>
  *
- * <p><b>Threads.</b> Any: there is no state and no lock. Whoever opens a {@link Storage} closes it.
+ * <p><b>Threads.</b> Any: there is no state. The monitor is held while a journal is opened or a dump is installed.
+ * Whoever opens a {@link Storage} closes it.
  */
 final class DataDirectory {
     private static final Pattern UNFINISHED = Pattern.compile("temp-(?:sync-)?(\\d{1,10})\\.rdb");

@@ -78,10 +78,23 @@ public final class DirectoryCheck {
         Start snapshot = snapshot();
         Start withJournal =
                 journal == null ? begun(RedisFiles.refusal(null, snapshots), snapshot) : journal(journal, snapshot);
+        Start withoutJournal = snapshot;
+        if (journal != null) {
+            DumpMarks marks = new DumpMarks(journal, snapshots, snapshotName);
+            Start conflict = new Start(Outcome.REFUSES, "refuses the directory: " + marks.conflict());
+            withoutJournal = switch (marks.choose(DumpMarks.Mode.DUMPS_ONLY)) {
+                case DUMP -> snapshot;
+                case JOURNAL -> new Start(withJournal.outcome(), "reads the same files, because the journal is newer");
+                case CONFLICT -> conflict;
+            };
+            if (marks.choose(DumpMarks.Mode.JOURNAL_BY_SETTING) == DumpMarks.Choice.CONFLICT) {
+                withJournal = conflict;
+            }
+        }
         List<Found> inJournal = journal == null ? List.of() : found(journal, _ -> true, JournalDirectory::describe);
         List<Found> besideIt =
                 found(snapshots, this::mayHaveData, _ -> "not loaded, since dbfilename is " + snapshotName);
-        return new DirectoryReport(besideIt, inJournal, withJournal, snapshot);
+        return new DirectoryReport(besideIt, inJournal, withJournal, withoutJournal);
     }
 
     /** Tells snapshots and append-only files from the other files in a server's directory. */

@@ -8,11 +8,18 @@ import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalEnd;
+import dev.torc.settings.MemoryNeed;
 import dev.torc.settings.PersistenceSettings;
+import dev.torc.settings.Settings;
+import dev.torc.settings.ShardLimit;
+import dev.torc.storage.DirectoryInUseException;
 import dev.torc.storage.Storage;
+import dev.torc.store.KeyspaceMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +33,7 @@ import org.slf4j.Logger;
  *
  * <pre>
  *   DataDirectory                    where files lie, and unfinished ones
+ *   NewestFiles, DumpMarks           whether the dump or the journal has the current data
  *   Recovery, Reload, LoadingState   loading: at a start, by DEBUG RELOAD and LOADAOF; how it gets on
  *   Saves, SaveRules                 when a snapshot or a rewrite is made, one at a time; when by itself
  *   SnapshotMaker, JournalBase       making it; what is known of the last one
@@ -41,7 +49,8 @@ import org.slf4j.Logger;
  * <p><b>Lock order</b>, outermost first; each class says what it guards:
  *
  * <pre>
- *   SnapshotTransfers' lock, or Quiesce ─▶ JournalSwitch's monitor ─▶ partitions, ascending ─▶ Saves' lock
+ *   SnapshotTransfers' lock, or Quiesce ─▶ JournalSwitch's monitor ─▶ DataDirectory's monitor
+ *       ─▶ partitions, ascending ─▶ Saves' lock
  * </pre>
  *
  * Files are written with no partition and not Saves' lock held. The threads {@code torc-save} and {@code torc-journal},
@@ -75,6 +84,7 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
     private final LoadingState loading;
     private final Backpressure backpressure;
     private final LiveJournal live;
+    private final NewestFiles newest;
     private final JournalBase base;
     private final SnapshotMaker maker;
     private final Saves saves;
@@ -96,8 +106,9 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
         loading = new LoadingState(server.keyspace(), server::wallMs, server.log());
         backpressure = new Backpressure(server);
         live = new LiveJournal(server, backpressure, loops);
-        base = new JournalBase(server, data, live);
-        maker = new SnapshotMaker(server, data, base, backpressure);
+        newest = new NewestFiles(settings, data, live, log);
+        base = new JournalBase(server, data, live, newest);
+        maker = new SnapshotMaker(server, data, base, newest, backpressure);
         double patience = 2 + Math.floorMod(server.random().getAsLong(), 200) / 100.0;
         SaveRules rules =
                 new SaveRules(settings, maker, live, base, server::wallMs, this::slotsMove, patience, server.log());
@@ -159,12 +170,24 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
         Shield shield = Shield.of(server); // it has to be there for the notes of recent deletes
         StoredIndexes.of(server); // from now on, a definition that is loaded makes its index
         Recovery recovery = new Recovery(server.keyspace(), settings, loading, log);
-        boolean hasJournal = settings.appendOnly.isOn();
+        DumpMarks.Mode mode = newest.mode();
         try (Storage snapshots = data.openSnapshots()) {
-            if (hasJournal) {
-                JournalDirectory.handTo(data, directory -> loadJournal(recovery, directory, snapshots));
+            boolean fromJournal = newest.isJournalNewest(snapshots, mode);
+            if (mode.journals()) {
+                continueJournal(recovery, snapshots, fromJournal);
+            } else if (fromJournal) {
+                log.info("Loading the journal although appendonly is no, because it is newer than the snapshot");
+                try (Storage files = openJournal()) {
+                    JournalDirectory directory = new JournalDirectory(files);
+                    JournalCheck check = recovery.loadJournal(directory, snapshots, server.wallMs());
+                    requireRoom(false);
+                    if (check != null) { // a damaged journal is never deleted
+                        newest.journalLoaded(directory);
+                    }
+                }
             } else {
                 recovery.loadSnapshot(snapshots, server.wallMs());
+                requireRoom(false);
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -182,13 +205,61 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
         saves.start();
     }
 
-    private void loadJournal(Recovery recovery, JournalDirectory directory, Storage snapshots) throws IOException {
-        JournalCheck check = recovery.loadJournal(directory, snapshots, server.wallMs());
-        if (check == null) {
-            journalSwitch.openAt(directory, base.writeFirst(directory, maker.newFirstBase()));
-        } else {
-            journalSwitch.open(directory, check);
-            base.loaded(directory, check);
+    private void continueJournal(Recovery recovery, Storage snapshots, boolean hasBase) throws IOException {
+        Storage files = openJournal();
+        try {
+            JournalDirectory directory = new JournalDirectory(files);
+            JournalCheck check = recovery.loadJournal(directory, snapshots, server.wallMs());
+            requireRoom(!hasBase);
+            if (check == null) {
+                journalSwitch.openAt(directory, base.writeFirst(directory, maker.newFirstBase()));
+            } else {
+                newest.journalLoaded(directory);
+                journalSwitch.open(directory, check);
+                base.loaded(directory, check);
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            files.close();
+            throw e;
+        }
+    }
+
+    /** Opens the journal's directory at the start, where an error must say what to do. */
+    private Storage openJournal() throws IOException {
+        try {
+            return data.openJournal();
+        } catch (DirectoryInUseException e) {
+            throw new IOException(e.getMessage() + ". Give each server its own dir", e);
+        } catch (FileSystemException e) {
+            throw new IOException(
+                    "the journal cannot be written to " + e.getFile() + " ("
+                            + Objects.requireNonNullElse(e.getReason(), "permission denied, or no directory")
+                            + "). Set dir to a writable directory, or keep the data in memory only with save \"\" and"
+                            + " appendonly no",
+                    e);
+        }
+    }
+
+    /**
+     * Refuses data that a limit which nobody has chosen would evict, because the next save would make the loss
+     * permanent. A replica evicts nothing, and a cluster node follows its shard's limit once it has data of its own.
+     *
+     * @param isImport whether the data is a dump from which a journal is about to begin
+     */
+    private void requireRoom(boolean isImport) throws IOException {
+        Settings all = server.settings();
+        KeyspaceMemory memory = server.keyspace().memory();
+        boolean isNode = !all.cluster.managers.value().isEmpty();
+        if (!all.replication.replicaOf.isDefault()
+                || isNode && !isImport
+                || !all.memory.isLimitDerived()
+                || !memory.evictionPolicy().evicts()) {
+            return;
+        }
+        long usedBytes = memory.usedBytesNow();
+        if (!ShardLimit.fits(usedBytes, memory.maxmemory())
+                && memory.excessWarning().isPresent()) {
+            throw new IOException(MemoryNeed.ofThisProcess(all).shortage(usedBytes));
         }
     }
 

@@ -25,6 +25,7 @@ final class JournalBase {
     private final ServerState server;
     private final DataDirectory data;
     private final LiveJournal live;
+    private final NewestFiles newest;
 
     private volatile long bytes;
     private volatile long bytesAfterRewrite;
@@ -32,10 +33,11 @@ final class JournalBase {
     /** How much of {@link Journal#bytesWritten} the newest base replaces. */
     private volatile long writtenBefore;
 
-    JournalBase(ServerState server, DataDirectory data, LiveJournal live) {
+    JournalBase(ServerState server, DataDirectory data, LiveJournal live, NewestFiles newest) {
         this.server = server;
         this.data = data;
         this.live = live;
+        this.newest = newest;
     }
 
     // ---- as the journal is opened
@@ -55,7 +57,7 @@ final class JournalBase {
     long writeFirst(JournalDirectory directory, SnapshotJob job) throws IOException {
         long position = directory.positionBehind();
         bytes = job.run(directory.storage(), JournalDirectory.TEMPORARY, server.wallMs(), () -> {});
-        directory.install(position);
+        newest.installFirstBase(directory, position);
         JournalFiles.setAside(directory.storage()); // the base has all of theirs that can be read
         writtenBefore = 0;
         bytesAfterRewrite = bytes;
@@ -101,7 +103,7 @@ final class JournalBase {
             JournalDirectory directory = new JournalDirectory(storage);
             long position = directory.positionBehind();
             long written = job.run(storage, JournalDirectory.TEMPORARY, startMs, () -> {});
-            directory.install(position);
+            newest.installFirstBase(directory, position);
             server.log().info("Journal's base written: {} bytes in {} ms", written, server.wallMs() - startMs);
         }
     }
@@ -118,7 +120,11 @@ final class JournalBase {
             cut[1] = journal.bytesWritten() + journal.endPosition() - journal.writtenPosition();
         });
         awaitEpochs(journal, cut[0], job);
-        directory.install(cut[0]);
+        if (bytes == 0) {
+            newest.installFirstBase(directory, cut[0]);
+        } else {
+            directory.install(cut[0]);
+        }
         journal.releaseBefore(cut[0]);
         bytes = written;
         writtenBefore = cut[1];

@@ -1,6 +1,7 @@
 package dev.torc.persistence;
 
 import dev.torc.journal.JournalFiles;
+import dev.torc.journal.LogSegment;
 import dev.torc.storage.Storage;
 import java.io.IOException;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
  *   base.tmp               a base that is being written
  *   begin-POSITION         the journal was begun here while there was data: until there is a base at or behind the position, what
  *                          lies from there on counts for nothing, and from then on what lies before
+ *   dump-NAME-CONTENT      a dump whose data the journal includes, see {@link DumpMarks}
  *   journal-POSITION-N.log the journal's
  * </pre>
  *
@@ -48,12 +50,14 @@ final class JournalDirectory {
 
     /** Opens the server's directory for a journal. Closes it again if the opener fails. */
     static void handTo(DataDirectory data, Opener opener) throws IOException {
-        Storage files = data.openJournal();
-        try {
-            opener.open(new JournalDirectory(files));
-        } catch (IOException | RuntimeException | Error e) {
-            files.close();
-            throw e;
+        synchronized (data) { // a new dump may be deleting the old journal
+            Storage files = data.openJournal();
+            try {
+                opener.open(new JournalDirectory(files));
+            } catch (IOException | RuntimeException | Error e) {
+                files.close();
+                throw e;
+            }
         }
     }
 
@@ -135,10 +139,32 @@ final class JournalDirectory {
         if (BASE.matcher(name).matches()) {
             return "an older base, which a start with appendonly yes deletes";
         }
+        if (DumpMarks.isMark(name)) {
+            return "says which dump the journal includes; keep it";
+        }
         if (BEGIN.matcher(name).matches()) {
             return "says where a journal was begun; keep it";
         }
         return name.endsWith(JournalFiles.ASIDE) ? "set aside after damage, not loaded" : "unknown to Torc, not loaded";
+    }
+
+    /** Returns when the newest base or the journal was last written, in Unix milliseconds. There must be a base. */
+    long lastWriteMs() throws IOException {
+        long lastMs = storage.modifiedMs(baseName(newestBase().orElseThrow()));
+        for (LogSegment file : JournalFiles.list(storage)) {
+            lastMs = Math.max(lastMs, storage.modifiedMs(file.name()));
+        }
+        return lastMs;
+    }
+
+    /** Removes the earlier base and journal while a begin is unsettled, so that a crash goes back to the dump. */
+    void deleteBeforeBegin() throws IOException {
+        JournalFiles.deleteBefore(storage, voidFrom());
+        storage.syncDirectory();
+        for (long position : positions(BASE)) {
+            storage.delete(baseName(position));
+        }
+        storage.syncDirectory();
     }
 
     /** Returns a position behind all that the files have. */

@@ -30,6 +30,7 @@ final class SnapshotMaker {
     private final PersistenceSettings settings;
     private final DataDirectory data;
     private final JournalBase base;
+    private final NewestFiles newest;
     private final Backpressure backpressure;
 
     /** Calls for each of the event loops; they take turns. */
@@ -48,12 +49,14 @@ final class SnapshotMaker {
     private volatile DataDirectory.@Nullable SnapshotPlace latest;
     private volatile long changesAtSave;
 
-    SnapshotMaker(ServerState server, DataDirectory data, JournalBase base, Backpressure backpressure) {
+    SnapshotMaker(
+            ServerState server, DataDirectory data, JournalBase base, NewestFiles newest, Backpressure backpressure) {
         this.server = server;
         this.keyspace = server.keyspace();
         this.settings = server.settings().persistence;
         this.data = data;
         this.base = base;
+        this.newest = newest;
         this.backpressure = backpressure;
         this.lastSaveMs = server.wallMs();
     }
@@ -127,8 +130,7 @@ final class SnapshotMaker {
         long[] changes = new long[1];
         try (Storage snapshots = data.open(place)) {
             long bytes = made.run(snapshots, unfinished, startMs, () -> changes[0] = keyspace.changes());
-            snapshots.rename(unfinished, place.name());
-            snapshots.syncDirectory();
+            newest.installDump(snapshots, unfinished, place.name());
             changesAtSave = changes[0];
             lastSaveMs = server.wallMs();
             latest = place;

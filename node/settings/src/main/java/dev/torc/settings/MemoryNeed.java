@@ -16,6 +16,15 @@ public final class MemoryNeed {
     /** Gaps between values and idle pages take at most this part of maxmemory: 1/5. */
     static final int GAPS = 5;
 
+    private static final long MB = 1 << 20;
+    private static final long MIN_NETWORK_BYTES = 16 * MB;
+    private static final long MAX_NETWORK_BYTES = 512 * MB;
+
+    /** Up to this size, a machine with a journal has a small backlog. Replicas also catch up from the files. */
+    private static final long SMALL_MACHINE_BYTES = 3072 * MB;
+
+    private static final long SMALL_BACKLOG_BYTES = 16 * MB;
+
     private final Settings settings;
     private final int cores;
     private final long youngBytes;
@@ -71,8 +80,38 @@ public final class MemoryNeed {
             return;
         }
         NumberSetting network = settings.network.networkMemory;
-        network.changeDefault(Math.clamp(machineBytes / 4, 16L << 20, network.defaultValue()));
-        leaveForData(machineBytes, PROCESS_BYTES + journalBytes() + network.longValue());
+        network.changeDefault(Math.clamp(machineBytes / 4, MIN_NETWORK_BYTES, network.defaultValue()));
+        NumberSetting backlog = settings.replication.backlogSize;
+        if (journalBytes() == 0
+                || backlog.isGiven()
+                || !settings.cluster.managers.value().isEmpty()) {
+            leaveForData(machineBytes, PROCESS_BYTES + journalBytes() + network.longValue());
+            return;
+        }
+        // The journal takes its memory from the clients' buffers, so that a full cache fits with or without it.
+        leaveForData(machineBytes, PROCESS_BYTES + network.longValue());
+        if (machineBytes <= SMALL_MACHINE_BYTES) {
+            backlog.changeDefault(SMALL_BACKLOG_BYTES);
+        }
+        long before = network.defaultValue();
+        network.changeDefault(
+                Math.clamp(machineBytes - usualBytes(), Math.max(MIN_NETWORK_BYTES, before - journalBytes()), before));
+    }
+
+    /** Explains that stored data exceeds the default {@code maxmemory}, and how much memory it needs. */
+    public String shortage(long dataBytes) {
+        long roomy = dataBytes + dataBytes / 32;
+        String remedy = "Give this machine more memory";
+        if (settings.memory.capacity.isDefault()) {
+            long usual = roomy + roomy / GAPS + processBytes() + journalBytes();
+            long machine = Math.max(roomy / 3 * 4, usual + Math.min(usual / 3, MAX_NETWORK_BYTES));
+            remedy = "Give this machine or container " + Math.ceilDiv(machine, MB) + " MB";
+        }
+        return "the stored data needs " + Math.ceilDiv(dataBytes, MB) + " MB, but there is room for only "
+                + settings.memory.maxMemory.longValue() / MB
+                + " MB, so keys would be evicted. The files are unchanged. "
+                + remedy + ", or set maxmemory: to " + Math.ceilDiv(roomy, MB)
+                + "mb to keep all keys, or to less together with a maxmemory-policy to evict";
     }
 
     /**

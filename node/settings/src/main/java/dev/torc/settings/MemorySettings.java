@@ -99,6 +99,11 @@ public final class MemorySettings extends SettingGroup {
         return maxMemory.isGiven() || !ssdDirectory.isDefault() ? 0 : capacityBytes;
     }
 
+    /** Returns whether {@code maxmemory} is a limit that follows from the machine, which nobody has chosen. */
+    public boolean isLimitDerived() {
+        return capacityBytes != 0 && !maxMemory.isGiven() && maxMemory.isDefault();
+    }
+
     /**
      * Sets a limit for data if the settings name none: a cache that fills the machine is killed by the system. A
      * {@code maxmemory} that was given holds, 0 included, and then Redis's default policy. Call it after the settings

@@ -24,6 +24,29 @@ public final class PersistenceSettings extends SettingGroup {
     public final NumberSetting saveKeyDelay;
     public final NumberSetting loadKeyDelay;
 
+    private volatile boolean journalsByDefault;
+
+    /**
+     * Turns the journal on unless the settings turn it off, or turn snapshots off without asking for it. Call it after
+     * the settings were loaded. An embedded server does not, and writes only what it is told to.
+     */
+    public void journalByDefault() {
+        journalsByDefault = true;
+        appendOnly.changeDefault(!save.value().isEmpty());
+    }
+
+    /** Returns whether the journal is on only because of {@link #journalByDefault}. */
+    public boolean isJournalUnasked() {
+        return journalsByDefault && appendOnly.isOn() && !appendOnly.isGiven();
+    }
+
+    /** Makes a rewritten file name {@code appendonly} if the default that follows from {@code save} differs. */
+    void beforeRewrite(PersistenceSettings written) {
+        if (journalsByDefault) {
+            written.appendOnly.compareWithDefault(!written.save.value().isEmpty());
+        }
+    }
+
     PersistenceSettings(String workingDirectory) {
         super("Persistence");
         directory = add(new DirectorySetting(used("dir", "Data directory").asSecured(), workingDirectory));
@@ -42,7 +65,11 @@ public final class PersistenceSettings extends SettingGroup {
                 "no",
                 "yes",
                 "clients");
-        appendOnly = flag(used("appendonly", "Keep a journal of all changes: the append-only file (AOF)"), false);
+        appendOnly = flag(
+                used(
+                        "appendonly",
+                        "Keep a journal of all changes: the append-only file (AOF). The default is no if save is empty"),
+                false);
         text(
                 notNeeded("appendfilename", "AOF file name; Torc names journal files by position")
                         .asImmutable(),

@@ -237,6 +237,7 @@ public final class Settings {
     public synchronized String rewrite(String original, List<String> userLines, UnaryOperator<String> asListed) {
         Settings own = overrides.forRewrite();
         own.memory.beforeRewrite();
+        persistence.beforeRewrite(own.persistence);
         return new ConfigRewrite(own, start, original).text(userLines, asListed);
     }
 

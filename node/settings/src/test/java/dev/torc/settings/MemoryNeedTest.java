@@ -26,11 +26,33 @@ class MemoryNeedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"appendonly yes", "cluster-managers 127.0.0.1:2181"})
+    @ValueSource(strings = {"appendonly yes\nrepl-backlog-size 64mb", "cluster-managers 127.0.0.1:2181"})
     void changesForDiskAndReplicasAreCountedToo(String file) {
         start(file, 1024 * MB);
         assertThat(settings.memory.maxMemory.longValue()).isLessThan(400 * MB);
         assertThat(need.mostBytes()).isBetween(1000 * MB, 1024 * MB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {512, 1024, 4096, 262_144})
+    void aJournalLeavesTheSameRoomForData(long megabytes) {
+        Settings without = new Settings("/");
+        new MemoryNeed(without, 2, 0).divide(megabytes * MB);
+        start("appendonly yes", megabytes * MB);
+
+        assertThat(settings.memory.maxMemory.longValue()).isEqualTo(without.memory.maxMemory.longValue());
+        assertThat(need.mostBytes()).isLessThanOrEqualTo(megabytes * MB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100, 1000, 3000, 100_000})
+    void theMemoryThatAShortageAsksForHoldsTheData(long dataMb) {
+        start("appendonly yes", 400 * MB);
+        String asked = need.shortage(dataMb * MB).replaceFirst(".* container (\\d+) MB.*", "$1");
+
+        Settings next = new Settings("/");
+        new MemoryNeed(next, 2, 0).divide(Long.parseLong(asked) * MB);
+        assertThat(next.memory.maxMemory.longValue()).isBetween(dataMb * MB, dataMb * MB * 3 / 2);
     }
 
     @Test

@@ -17,6 +17,7 @@ class SettingsPageTest {
 
     @Test
     void pageIsCurrent() throws IOException {
+        settings.persistence.journalByDefault();
         Path page = ROOT.resolve("docs/settings.md");
         if ("write".equals(System.getProperty("torc.docs"))) {
             Files.createDirectories(page.getParent());

@@ -196,6 +196,11 @@ public final class FileStorage implements Storage {
     }
 
     @Override
+    public long modifiedMs(String name) throws IOException {
+        return Files.getLastModifiedTime(directory.resolve(name)).toMillis();
+    }
+
+    @Override
     public void truncate(String name, long size) throws IOException {
         try (FileChannel channel = FileChannel.open(directory.resolve(name), StandardOpenOption.WRITE)) {
             channel.truncate(size);

@@ -48,6 +48,11 @@ public interface Storage extends Closeable {
     /** Returns a file's size in bytes. */
     long size(String name) throws IOException;
 
+    /** Returns when a file was last written, in Unix milliseconds; {@link Long#MAX_VALUE} if that is unknown. */
+    default long modifiedMs(String name) throws IOException {
+        return Long.MAX_VALUE;
+    }
+
     /** Cuts a closed file to {@code size} bytes and syncs it. */
     void truncate(String name, long size) throws IOException;
 

@@ -3,10 +3,12 @@ package dev.torc.acceptance.launcher;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.Project;
+import dev.torc.acceptance.UpProcess;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,7 +88,7 @@ class ServerStartTest {
     void whoInsistsOnInterruptingHasItEndAtOnce() throws Exception {
         int port = FreePort.find();
         Process process =
-                start(port, "--save", "3600 1", "--snapshot-max-rate", "10kb", "--enable-debug-command", "yes");
+                start(port, "--appendonly", "no", "--snapshot-max-rate", "10kb", "--enable-debug-command", "yes");
         try (BufferedReader output = process.inputReader(UTF_8)) {
             awaitReady(output);
             try (RespConnection connection = new RespConnection(BIND, port)) {
@@ -158,6 +161,56 @@ class ServerStartTest {
     }
 
     @Test
+    void aKilledServerWithoutSettingsBringsNoOldValueBack() throws Exception {
+        int port = FreePort.find();
+        runUntilKilled(port, client -> {
+            client.expect("MSET", "deleted", "old", "changed", "old");
+            client.expect("SAVE");
+            client.expect("DEL", "deleted");
+            client.expect("SET", "changed", "new");
+        });
+        runUntilKilled(port, client -> {
+            assertThat(client.call("EXISTS", "deleted").text()).isEqualTo("0");
+            assertThat(client.call("GET", "changed").text()).isEqualTo("new");
+        });
+    }
+
+    @Test
+    void upAdoptsAServersDataOnlyIfItFits() throws Exception {
+        Path home = directory;
+        directory = home.resolve("the data");
+        runUntilKilled(FreePort.find(), client -> {
+            client.expect("SETRANGE", "large", "12000000", "x");
+            client.expect("SAVE");
+            client.expect("SET", "after", "the dump");
+            client.expect("WAITAOF", "1", "0", "0");
+        });
+        String evicts = "--node=maxmemory-policy allkeys-lru";
+
+        assertThatThrownBy(() -> new UpProcess(home, evicts, "--node=maxmemory-capacity 4mb").close())
+                .hasMessageContainingAll("the stored data needs 1", "cannot adopt " + directory);
+        assertThat(filesInDirectory()).contains(directory.resolve("dump.rdb"), directory.resolve("appendonlydir"));
+
+        try (UpProcess up = new UpProcess(home, evicts);
+                RespConnection client = new RespConnection(BIND, up.port)) {
+            client.expect("AUTH", UpProcess.PASSWORD);
+            assertThat(client.call("EXISTS", "large", "after").text()).isEqualTo("2");
+        }
+    }
+
+    private void runUntilKilled(int port, ThrowingConsumer<RespConnection> work) throws IOException {
+        Process process = start(port);
+        try (BufferedReader output = process.inputReader(UTF_8)) {
+            awaitReady(output);
+            try (RespConnection client = new RespConnection(BIND, port)) {
+                work.accept(client);
+            }
+        } finally {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
     void debiansConfigurationIsAccepted() throws Exception {
         Path file = Path.of("/etc/redis/redis.conf");
         Programs.require(file, "redis-server");
@@ -195,7 +248,8 @@ class ServerStartTest {
             process.destroyForcibly();
         }
         Process list = new ProcessBuilder("ls", "-N", directory.toString()).start();
-        assertThat(new String(list.getInputStream().readAllBytes(), ISO_8859_1)).isEqualTo(name + "\n");
+        assertThat(new String(list.getInputStream().readAllBytes(), ISO_8859_1))
+                .isEqualTo("appendonlydir\n" + name + "\n");
     }
 
     /**
