@@ -80,6 +80,15 @@ class KeyClassTest {
             hset k f v; expire k 100                             | cache-entry
             hset k f 1; hincrby k f 1; expire k 100              | cache-entry
             lua hset k f BIG; lua expire k 100                   | cache-entry
+            hsetex k ex 100 fields 1 f v                         | cache-entry
+            hset k f v g v; hexpire k 100 fields 2 f g           | cache-entry
+            hset k f v g v; hexpire k 100 fields 1 f; hdel k g   | cache-entry
+            hsetex k ex 100 fields 1 f v; hset k g v             | state
+            hsetex k ex 100 fields 1 f v; hset k f w             | state
+            hsetex k ex 100 fields 1 f v; hpersist k fields 1 f  | state
+            hset k f v g v; hexpire k 100 fields 1 f             | state
+            hincrby k f 1; hexpire k 100 fields 1 f              | short-lived
+            hincrby k f 1; hexpire k 100 fields 1 f; hset k g v  | state
             json.set k $ 1; expire k 100                         | cache-entry
             set k token nx px 9000                               | short-lived
             set k token nx px 9000; set k token xx px 9000       | short-lived

@@ -123,6 +123,9 @@ public final class CollectionEditor implements AutoCloseable {
             } else if (!Record.isCompressed(record)) {
                 partition.compressed().accessedInPart(db, key.hash(), record);
             }
+            if (collection.kind() == Kind.EXPIRING_HASH) {
+                partition.fields.updateOrigin(db, key, record, collection);
+            }
         }
         end();
     }

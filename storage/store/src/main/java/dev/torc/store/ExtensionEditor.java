@@ -53,6 +53,18 @@ public final class ExtensionEditor {
         return extend(db, key, record, extension);
     }
 
+    /** Sets a key's origin like {@link #mark}. */
+    void origin(int db, Key key, long record, Origin origin) {
+        long old = Record.extension(record);
+        if (old == 0) {
+            extend(db, key, record, origin.extension());
+            return;
+        }
+        try (NativeBuffer bytes = NativeBuffer.confined(Extension.BYTES_MAX)) {
+            extend(db, key, record, new Extension().read(old).origin(origin).write(bytes.address()));
+        }
+    }
+
     private long extend(int db, Key key, long record, long extension) {
         partition.tags().add(key, extension);
         int length = Extension.length(extension);

@@ -81,6 +81,34 @@ final class FieldExpiry {
         }
     }
 
+    /**
+     * Records in a changed hash's {@link Origin} whether all its fields have a TTL. No effect reports this, because a
+     * replay derives it too. The record may be replaced.
+     */
+    void updateOrigin(int db, Key of, long record, Collection hash) {
+        boolean allExpire = hash.kind() == Kind.EXPIRING_HASH && hash.score(hash.entry(hash.count() - 1)) != Kind.NEVER;
+        Origin before = Origin.of(record);
+        Origin after = before.ofHash(allExpire);
+        if (after == before) {
+            return;
+        }
+        try {
+            partition.extensions().origin(db, of, record, after);
+        } catch (MemoryExhaustedException e) {
+            // Only an origin that makes the hash evictable needs more room. The next change tries again.
+        }
+    }
+
+    /** Calls {@link #updateOrigin} if a key was stored as a whole, and its type and extension may require it. */
+    void stored(int db, Key of, int type, long extension) {
+        if (type == Record.EXPIRING_HASH || type == Record.HASH && extension != 0) {
+            long record = partition.findDeadOrAlive(db, of);
+            if (record != 0) {
+                updateOrigin(db, of, record, view.open(partition, record));
+            }
+        }
+    }
+
     /** The first field of this key's hash expires then: the crawler comes. */
     void noteExpiry(int db, long hash, long atMs) {
         if (atMs != Long.MAX_VALUE) {

@@ -13,11 +13,6 @@ public enum KeyClass {
     /** A queue, counter or other data that exists nowhere else. */
     STATE;
 
-    /** Classifies a record like {@link #of(long)}, but counts the keys that eviction is told to spare as state. */
-    public static KeyClass of(Keyspace keyspace, long record) {
-        return keyspace.memory().isSpared(record) ? STATE : of(record);
-    }
-
     /**
      * Classifies a record, which may be compressed or offloaded. Its value is not read, and need not be written yet.
      */

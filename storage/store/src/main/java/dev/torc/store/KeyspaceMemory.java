@@ -306,6 +306,11 @@ public final class KeyspaceMemory {
         return keys.has(Record.keyAddress(record, layout), Record.keyLength(layout));
     }
 
+    /** Classifies a record like {@link KeyClass#of}, but counts the keys that eviction is told to spare as state. */
+    public KeyClass classOf(long record) {
+        return isSpared(record) ? KeyClass.STATE : KeyClass.of(record);
+    }
+
     /** Whether the policy may choose an entry, to evict it or to move its value to the SSD. */
     boolean mayChoose(long record) {
         EvictionPolicy policy = evictionPolicy;

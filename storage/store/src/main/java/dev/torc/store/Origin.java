@@ -40,7 +40,7 @@ public enum Origin {
     }
 
     /** Returns the origin that a hash has after an edit, which depends on whether all its fields have a TTL. */
-    Origin ofHash(boolean allFieldsExpire) {
+    public Origin ofHash(boolean allFieldsExpire) {
         return switch (this) {
             case PLAIN, EXPIRING_FIELDS -> allFieldsExpire ? EXPIRING_FIELDS : PLAIN;
             case BUILT, CONDITIONAL -> allFieldsExpire ? CONDITIONAL : BUILT;

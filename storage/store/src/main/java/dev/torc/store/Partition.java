@@ -463,6 +463,7 @@ public final class Partition extends PartitionCounters {
             long nowMs) {
         long checked = extensions.checked(extension);
         store(db, key, type, encoding, value, valueLength, expireAtMs, checked, nowMs);
+        fields.stored(db, key, type, checked);
         extensions.deleteIfInvalidated(db, key, checked);
     }
 
@@ -531,6 +532,7 @@ public final class Partition extends PartitionCounters {
         }
         long checked = extensions.checked(extension);
         largeWriter.copy(db, key, type, encoding, value, expireAtMs, checked, nowMs);
+        fields.stored(db, key, type, checked);
         extensions.deleteIfInvalidated(db, key, checked);
     }
 

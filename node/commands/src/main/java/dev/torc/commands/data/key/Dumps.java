@@ -52,7 +52,8 @@ final class Dumps {
         }
         int type = Record.type(record);
         int encoding = Record.encoding(record);
-        long extension = Record.extension(record);
+        long own = Record.extension(record);
+        long extension = Origin.of(record) == Origin.EXPIRING_FIELDS && !Extension.hasClientData(own) ? 0 : own;
         if (type == Record.STRING) {
             long value = call.values().address(record);
             int length = Record.stringLength(record);

@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionView;
-import dev.torc.store.KeyClass;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -70,7 +69,7 @@ public final class ObjectCommand {
         }
         call.reply()
                 .bulk(
-                        switch (KeyClass.of(call.keyspace(), record)) {
+                        switch (call.keyspace().memory().classOf(record)) {
                             case CACHE_ENTRY -> "cache-entry";
                             case SHORT_LIVED -> "short-lived";
                             case STATE -> "state";

@@ -15,6 +15,7 @@ import dev.torc.store.CollectionEditor;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Origin;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
@@ -87,8 +88,11 @@ final class ReplicatedValues {
         if (own == 0) {
             return "";
         }
-        return NativeText.latin1(
-                extension.read(own).unique(0).withoutProvisionalMark().toArray());
+        extension.read(own).unique(0).withoutProvisionalMark();
+        if (Record.plainType(record) == Record.HASH) {
+            extension.origin(Origin.of(record).ofHash(false)); // each region derives the rest from its own fields
+        }
+        return NativeText.latin1(extension.toArray());
     }
 
     boolean hasTags(long record) {
