@@ -50,6 +50,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,6 +67,7 @@ public final class ClusterMember implements ServerCluster {
     private static final long KEPT_SLOTS_MS = 5_000;
 
     private static final long RETRY_NANOS = 1_000_000_000;
+    private static final long HANDOVER_CHECK_NANOS = 10_000_000;
 
     private final TorcServer torc;
     private final ServerState server;
@@ -491,6 +493,26 @@ public final class ClusterMember implements ServerCluster {
             }
         });
         return null;
+    }
+
+    @Override
+    public CompletableFuture<?> handOver() {
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        decisions.submit(() -> {
+            if (node instanceof LocalNode here) {
+                here.resign();
+            }
+            completeAfterHandover(over);
+        });
+        return over;
+    }
+
+    private void completeAfterHandover(CompletableFuture<Boolean> over) {
+        if (node instanceof LocalNode here && here.isHandingOver()) {
+            decisions.after(HANDOVER_CHECK_NANOS, () -> completeAfterHandover(over));
+        } else {
+            over.complete(true);
+        }
     }
 
     @Override

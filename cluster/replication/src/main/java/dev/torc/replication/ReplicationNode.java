@@ -527,7 +527,17 @@ public final class ReplicationNode implements ServerReplication {
         }
     }
 
-    private long journalEnd() {
+    @Override
+    public List<String> askReplicasBehind(long position) {
+        connectedReplicas.askToAcknowledge();
+        return connectedReplicas.all().stream()
+                .filter(replica -> replica.applied() < position)
+                .map(ConnectedReplica::toString)
+                .toList();
+    }
+
+    @Override
+    public long journalEnd() {
         Journal journal = log.journal();
         return journal == null ? 0 : journal.endPosition();
     }

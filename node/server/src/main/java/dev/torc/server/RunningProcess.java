@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 final class RunningProcess extends JvmProcess {
@@ -131,6 +132,22 @@ final class RunningProcess extends JvmProcess {
     public boolean shutdown(ShutdownRequest request) {
         server.state().log().info("Received SHUTDOWN");
         return server.shutdown(request);
+    }
+
+    @Override
+    public boolean delaysShutdown() {
+        return server.shutdownDelay().isNeeded();
+    }
+
+    @Override
+    public void shutdownLater(ShutdownRequest request, Consumer<Boolean> ends) {
+        server.state().log().info("Received SHUTDOWN");
+        server.shutdownLater(request, ends);
+    }
+
+    @Override
+    public long shutdownInMs() {
+        return server.shutdownDelay().remainingMs();
     }
 
     @Override

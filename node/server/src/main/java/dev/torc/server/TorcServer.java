@@ -6,7 +6,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
-import dev.torc.commands.feature.maintenance.HandOverNotices.Turn;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -49,8 +48,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,6 +149,7 @@ public final class TorcServer implements AutoCloseable {
     private final DiskPersistence persistence;
     private final @Nullable ServerReplication replication;
     private final @Nullable ServerCluster cluster;
+    private final ShutdownDelay shutdownDelay;
     private final SessionFactory sessions;
     private final MemoryKeeper memoryKeeper;
     private final CompressionThread compression;
@@ -192,6 +192,7 @@ public final class TorcServer implements AutoCloseable {
             state.replication(replication);
         }
         this.cluster = surroundings.cluster(this);
+        this.shutdownDelay = new ShutdownDelay(state, replication, cluster, this::loopsHaveTurned, this::isOpen);
         state.cluster(cluster);
         this.sessions = new SessionFactory(state, network, eviction, pages, persistence);
         this.memoryKeeper = new MemoryKeeper(pages, LOG);
@@ -477,13 +478,32 @@ public final class TorcServer implements AutoCloseable {
      * @return false if saving failed or was aborted, and the server goes on
      */
     public boolean shutdownInTurn(ShutdownRequest request) {
-        HandOverNotices handOvers = HandOverNotices.of(state);
-        Turn turn = request.now() ? Turn.GO : handOvers.turnOf(Thread.currentThread(), false);
-        while (turn == Turn.WAIT) {
-            LockSupport.parkNanos(PAUSE_CHECK_MS * 1_000_000);
-            turn = handOvers.turnOf(Thread.currentThread(), true);
+        return request.now() ? shutdown(request, true) : shutdownAfter(shutdownDelay.begin(), request, true);
+    }
+
+    void shutdownLater(ShutdownRequest request, Consumer<Boolean> ends) {
+        ShutdownDelay.Attempt attempt = shutdownDelay.begin();
+        Thread.ofPlatform().name("torc-shutdown").start(() -> ends.accept(shutdownAfter(attempt, request, false)));
+    }
+
+    private boolean shutdownAfter(ShutdownDelay.Attempt attempt, ShutdownRequest request, boolean inTurn) {
+        boolean ends = false;
+        try {
+            if (attempt.await()) {
+                ends = !isOpen() || shutdown(request, inTurn);
+            } else {
+                LOG.info("Shutdown aborted by SHUTDOWN ABORT");
+            }
+            return ends;
+        } finally {
+            if (!ends) {
+                attempt.resumeWrites();
+            }
         }
-        return turn == Turn.GO && shutdown(request, true);
+    }
+
+    ShutdownDelay shutdownDelay() {
+        return shutdownDelay;
     }
 
     private boolean shutdown(ShutdownRequest request, boolean inTurn) {
@@ -523,9 +543,10 @@ public final class TorcServer implements AutoCloseable {
         };
     }
 
-    /** SHUTDOWN ABORT: makes the shutdown that is saving give up. Returns false if there is none. */
+    /** SHUTDOWN ABORT: makes the shutdowns that are waiting or saving give up. Returns false if there is none. */
     boolean abortShutdown() {
-        return persistence.abortLastSave();
+        boolean wereWaiting = shutdownDelay.abort();
+        return persistence.abortLastSave() || wereWaiting;
     }
 
     /** Gives the memory of a closed server back, for a process that goes on. All of its threads must have ended. */
@@ -550,7 +571,8 @@ public final class TorcServer implements AutoCloseable {
         try {
             state.pause().end(Pause.Reason.COMMAND);
             // Waiting commands are to be redirected to a new primary. Executed here, they would never be acknowledged.
-            awaitEndOf(() -> state.pause().isOn(state.wallMs()));
+            awaitEndOf(
+                    () -> state.pause().isOn(state.wallMs()) && !state.pause().isOnForShutdown(state.wallMs()));
             state.pause().end(Pause.Reason.FAILOVER);
             Maintenance.of(state).end();
             while (HandOverNotices.of(state).delaysShutdown()) {

@@ -34,6 +34,8 @@ public final class ServerSettings extends SettingGroup {
             add(new ChoiceSetting(used("shutdown-on-sigint", "Shutdown mode for SIGINT"), true, "default", SHUTDOWN));
     public final ChoiceSetting shutdownOnSigterm =
             add(new ChoiceSetting(used("shutdown-on-sigterm", "Shutdown mode for SIGTERM"), true, "default", SHUTDOWN));
+    public final NumberSetting shutdownTimeout =
+            count(used("shutdown-timeout", "Seconds to wait for lagging replicas at shutdown"), 10);
     public final TextSetting pidFile =
             text(used("pidfile", "PID file; empty: none").asImmutable());
     public final TextSetting logFile =
@@ -85,7 +87,6 @@ public final class ServerSettings extends SettingGroup {
                 notNeeded("proc-title-template", "Process title template"),
                 "{title} {listen-addr} {server-mode}",
                 TextSetting.Rule.PROCESS_TITLE);
-        count(notYet("shutdown-timeout", "Seconds to wait for replicas at shutdown"), 10);
         text(notNeeded("ignore-warnings", "Startup warnings to suppress"), "", TextSetting.Rule.ANY);
         text(notNeeded("server_cpulist", "Cores for the server").asImmutable());
         text(notNeeded("bio_cpulist", "Cores for background work").asImmutable());

@@ -15,10 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * One cluster, in which every write waits for a replica, has one fault after the other. No acknowledged write may ever
- * be missing.
- */
+/** One cluster with default settings has one fault after the other. No acknowledged write may ever be missing. */
 @Large
 class ClusterFaultsTest {
     private static final int NODES = 3;
@@ -31,7 +28,7 @@ class ClusterFaultsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new TestCluster(home, NODES - 1, false, "--min-replicas-to-ack", "1");
+        cluster = new TestCluster(home, NODES - 1, false);
     }
 
     @AfterAll
@@ -201,23 +198,6 @@ class ClusterFaultsTest {
             }
             cluster.awaitComplete();
             assertNothingLost(writes);
-        }
-    }
-
-    /** The default mode: replies do not wait for replicas. */
-    @Nightly
-    @Test
-    void withoutWaitingForReplicasAFailoverLosesAtMostOneSecond(@TempDir Path other) throws Exception {
-        try (TestCluster asynchronous = new TestCluster(other, 1, false);
-                UniqueWrites writes = new UniqueWrites(asynchronous)) {
-            writes.awaitSuccessAfter(System.nanoTime());
-            int killed = asynchronous.primary();
-            asynchronous.node(killed).kill();
-            writes.awaitSuccessAfter(System.nanoTime());
-            List<UniqueWrites.Write> lost = writes.stopAndFindLost(asynchronous);
-            assertThat(UniqueWrites.spanMs(lost)).isLessThanOrEqualTo(1_000);
-            asynchronous.startNode(killed);
-            asynchronous.awaitEqualData();
         }
     }
 }

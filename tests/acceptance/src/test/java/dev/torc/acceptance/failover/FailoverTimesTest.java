@@ -1,5 +1,7 @@
 package dev.torc.acceptance.failover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -33,17 +35,15 @@ class FailoverTimesTest {
             ```
 
             One manager, one shard and its replicas run on one machine, as separate processes. Four connections
-            continuously write new keys. The pause is the longest time without an acknowledged write, from
+            continuously write new keys with `SET NX`. The pause is the longest time without an acknowledged write, from
             the fault on. Afterwards every acknowledged key is read again.
 
-            | fault | runs | median pause | longest pause | errors | outcome unknown | acknowledged | lost | lost within |
-            |---|---|---|---|---|---|---|---|---|
+            | fault | runs | median pause | longest pause | errors | outcome unknown | acknowledged | lost |
+            |---|---|---|---|---|---|---|---|
             %s
 
             - *Errors* are replies other than redirects. Redirects (MOVED) are followed by every cluster client.
             - *Outcome unknown*: the connection closed before the reply, or the server said that it cannot tell.
-            - *Lost within*: the longest span of time from which one failover lost acknowledged writes, as far as the
-              client can tell. The guarantee is 1,000 ms, and 0 writes where replies wait for a replica.
 
             Machine: %d cores, with %.1f to %.1f runnable processes, the cluster's own among them%s.
             """;
@@ -53,7 +53,7 @@ class FailoverTimesTest {
         void happen(TestCluster cluster, int primary) throws Exception;
     }
 
-    private record Round(long pauseMs, int errors, int unknown, int acknowledged, int lost, long spanMs) {}
+    private record Round(long pauseMs, int errors, int unknown, int acknowledged, int lost) {}
 
     private final List<String> rows = new ArrayList<>();
     private final List<Double> loads = new ArrayList<>();
@@ -113,14 +113,9 @@ class FailoverTimesTest {
                 cluster.awaitComplete();
                 List<UniqueWrites.Write> lost = writes.stopAndFindLost(cluster);
                 int refused = writes.errors().values().stream().mapToInt(n -> n).sum();
+                assertThat(lost).as(name).isEmpty();
                 writes.errors().forEach((code, count) -> errors.merge(code, count, Integer::sum));
-                rounds.add(new Round(
-                        pauseMs,
-                        refused,
-                        writes.unknown(),
-                        writes.acknowledged(),
-                        lost.size(),
-                        UniqueWrites.spanMs(lost)));
+                rounds.add(new Round(pauseMs, refused, writes.unknown(), writes.acknowledged(), lost.size()));
             }
             loads.add(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
             System.out.println(name + ": " + rounds.getLast() + " " + errors);
@@ -138,7 +133,7 @@ class FailoverTimesTest {
                         .collect(Collectors.joining(", "));
         return String.format(
                 Locale.ROOT,
-                "| %s | %d | %,d ms | %,d ms | %s | %d | %,d | %,d | %,d ms |",
+                "| %s | %d | %,d ms | %,d ms | %s | %d | %,d | %,d |",
                 name,
                 count,
                 (pauses.get((count - 1) / 2) + pauses.get(count / 2)) / 2,
@@ -146,7 +141,6 @@ class FailoverTimesTest {
                 refusals,
                 rounds.stream().mapToInt(Round::unknown).sum(),
                 rounds.stream().mapToInt(Round::acknowledged).sum(),
-                rounds.stream().mapToInt(Round::lost).sum(),
-                rounds.stream().mapToLong(Round::spanMs).max().orElse(0));
+                rounds.stream().mapToInt(Round::lost).sum());
     }
 }

@@ -4,7 +4,6 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +14,8 @@ import java.util.stream.IntStream;
 
 /**
  * A client that writes all the time, each time to a new key, and remembers what was acknowledged. What one node refuses
- * it tries at the next one with the next key, so that no write is ever repeated.
+ * it tries at the next one with the next key, so that no write is ever repeated. The writes are conditional, so none is
+ * a fill.
  */
 final class UniqueWrites implements AutoCloseable {
     /**
@@ -75,7 +75,7 @@ final class UniqueWrites implements AutoCloseable {
                     LockSupport.parkNanos(PAUSE_NS);
                     String key = keys + number++;
                     long sentNs = System.nanoTime();
-                    reply = connection.call("SET", key, key);
+                    reply = connection.call("SET", key, key, "NX");
                     note(key, sentNs, reply);
                 } while (!stopped && reply.kind() == '+');
                 silent[node] = reply.kind() == RespReply.BROKEN;
@@ -160,23 +160,6 @@ final class UniqueWrites implements AutoCloseable {
             }
         }
         return lost;
-    }
-
-    /**
-     * Within how many milliseconds the server acknowledged these at least: replies may have been read later than they
-     * were sent.
-     */
-    static long spanMs(List<Write> lost) {
-        if (lost.isEmpty()) {
-            return 0;
-        }
-        long lastSent =
-                lost.stream().map(Write::sentNs).max(Comparator.naturalOrder()).orElseThrow();
-        long firstRead = lost.stream()
-                .map(Write::acknowledgedNs)
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
-        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(lastSent - firstRead));
     }
 
     @Override

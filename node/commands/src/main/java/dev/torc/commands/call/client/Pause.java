@@ -13,7 +13,9 @@ public final class Pause {
          * This server or another one is about to become primary. Commands without keys go on, because some are needed
          * for it.
          */
-        FAILOVER
+        FAILOVER,
+        /** Replicas catch up before this server stops. The waiting writes run only if the shutdown fails. */
+        SHUTDOWN
     }
 
     /** @param writesOnly whether commands that only read go on */
@@ -38,6 +40,7 @@ public final class Pause {
     private final WaitList waiting = new WaitList();
     private volatile Span byCommand = Span.NONE;
     private volatile Span byFailover = Span.NONE;
+    private volatile Span byShutdown = Span.NONE;
 
     /** Until when hosted clients may not read either. It is within {@link #byCommand}. */
     private volatile long hostedUntilMs;
@@ -53,7 +56,7 @@ public final class Pause {
      * @param writes whether only commands that may write wait
      */
     public synchronized void start(Reason reason, long endMs, boolean writes, long nowMs) {
-        Span old = reason == Reason.COMMAND ? byCommand : byFailover;
+        Span old = span(reason);
         set(
                 reason,
                 old.isOn(nowMs)
@@ -70,7 +73,7 @@ public final class Pause {
 
     /** Lets commands that only read go on during the pause. */
     public synchronized void allowReads(Reason reason) {
-        Span old = reason == Reason.COMMAND ? byCommand : byFailover;
+        Span old = span(reason);
         if (old.untilMs != 0 && !old.writesOnly) {
             set(reason, new Span(old.untilMs, true));
             waiting.release();
@@ -83,18 +86,32 @@ public final class Pause {
         waiting.release();
     }
 
+    private Span span(Reason reason) {
+        return switch (reason) {
+            case COMMAND -> byCommand;
+            case FAILOVER -> byFailover;
+            case SHUTDOWN -> byShutdown;
+        };
+    }
+
     private void set(Reason reason, Span to) {
         if (reason == Reason.COMMAND) {
             keyspace.hold(Keyspace.Hold.PAUSE, to.untilMs != 0);
             hostedUntilMs = hostedUntilMs == 0 ? 0 : to.untilMs;
             byCommand = to;
-        } else {
+        } else if (reason == Reason.FAILOVER) {
             byFailover = to;
+        } else {
+            byShutdown = to;
         }
     }
 
     public boolean isOn(long nowMs) {
-        return byCommand.isOn(nowMs) || byFailover.isOn(nowMs);
+        return byCommand.isOn(nowMs) || byFailover.isOn(nowMs) || byShutdown.isOn(nowMs);
+    }
+
+    public boolean isOnForShutdown(long nowMs) {
+        return byShutdown.isOn(nowMs);
     }
 
     public boolean isOnForFailover(long nowMs) {
@@ -116,6 +133,7 @@ public final class Pause {
 
     private boolean applies(Client client, CommandSpec spec, boolean writes, long nowMs) {
         return byCommand.holds(writes, nowMs)
+                || byShutdown.holds(writes, nowMs)
                 || client.hosted() != null && hostedUntilMs > nowMs
                 || byFailover.holds(writes, nowMs) && spec.concernsKeys();
     }

@@ -3,6 +3,7 @@ package dev.torc.commands.call.environment;
 import dev.torc.heap.SharedHeap;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The process that the server runs in, as commands see it. Any thread. */
@@ -133,10 +134,25 @@ public interface ServerProcess {
      */
     boolean shutdown(ShutdownRequest request);
 
+    /** Returns whether a shutdown has to wait for replicas or clients, unless it says NOW. */
+    default boolean delaysShutdown() {
+        return false;
+    }
+
+    /** Waits for replicas and clients on another thread, and then passes on the result of {@link #shutdown}. */
+    default void shutdownLater(ShutdownRequest request, Consumer<Boolean> ends) {
+        ends.accept(shutdown(request));
+    }
+
+    /** Returns how long a shutdown may still wait for replicas, or -1 if none waits. */
+    default long shutdownInMs() {
+        return -1;
+    }
+
     /** Ends the process at once, without saving, as a crash would. */
     void halt();
 
-    /** Makes a shutdown that is saving give up. Returns false if there is none. */
+    /** Makes a shutdown that is waiting or saving give up. Returns false if there is none. */
     boolean abortShutdown();
 
     /** Gives unused memory back to the system (MEMORY PURGE). */

@@ -5,7 +5,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -57,8 +56,6 @@ public final class HandOverNotices implements AdmissionCheck {
     /** How long such clients can delay a shutdown in all. */
     private static final long DELAY_NS_MAX = TimeUnit.SECONDS.toNanos(6);
 
-    private static final long DELAY_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
     /** A connection that has had the real notice, and is expected to close. */
     private static final class Departure {
         final String host;
@@ -87,7 +84,6 @@ public final class HandOverNotices implements AdmissionCheck {
 
     private final Map<Client, Departure> departures = new HashMap<>();
     private final WaitList waiting = new WaitList();
-    private final Set<Object> delayedShutdowns = new HashSet<>();
 
     /** This node's shard and its slots, as they were when it last had some. */
     private ClusterView.@Nullable Shard shard;
@@ -186,43 +182,6 @@ public final class HandOverNotices implements AdmissionCheck {
         return areLeaving && nowNs - delayBeganNs.getAsLong() < DELAY_NS_MAX;
     }
 
-    /** What a shutdown that has not begun to save does next. */
-    public enum Turn {
-        GO,
-        WAIT,
-        ABORT
-    }
-
-    /**
-     * Lets a shutdown wait while {@link #delaysShutdown} says so.
-     *
-     * @param asker identifies the shutdown
-     * @param hasWaited whether its last turn was {@link Turn#WAIT}
-     */
-    public synchronized Turn turnOf(Object asker, boolean hasWaited) {
-        if (!delayedShutdowns.remove(asker) && hasWaited) {
-            server.log().info("Shutdown aborted by SHUTDOWN ABORT");
-            return Turn.ABORT;
-        }
-        return delaysShutdown() && delayedShutdowns.add(asker) ? Turn.WAIT : Turn.GO;
-    }
-
-    /** Returns the turn of a client's SHUTDOWN, which is postponed if it has to wait. */
-    public Turn turnOfCommand(Client client) {
-        Turn turn = turnOf(client, Wait.find(client, this) != null);
-        if (turn == Turn.WAIT) {
-            client.connection().schedule(Wait.begin(client, this).postpone()::wake, DELAY_CHECK_NS);
-        }
-        return turn;
-    }
-
-    /** Aborts the shutdowns that wait, and returns whether there were any. */
-    public synchronized boolean abortShutdowns() {
-        boolean wereAny = !delayedShutdowns.isEmpty();
-        delayedShutdowns.clear();
-        return wereAny;
-    }
-
     /** Lets the server stop without waiting for any client. */
     public synchronized void skipDelay() {
         delayBeganNs = OptionalLong.of(server.nanoTime() - DELAY_NS_MAX);
@@ -313,7 +272,6 @@ public final class HandOverNotices implements AdmissionCheck {
 
     synchronized void forget(Client client) {
         listeners.remove(client);
-        delayedShutdowns.remove(client);
         stopAwaiting(client);
     }
 }

@@ -6,11 +6,12 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Options;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.cluster.LocalReads;
-import dev.torc.commands.feature.maintenance.HandOverNotices;
-import dev.torc.commands.feature.maintenance.HandOverNotices.Turn;
 import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Errors;
@@ -108,8 +109,7 @@ public final class ControlCommands {
         if (abort && call.count() > 2 || save && noSave) {
             call.reply().error(Errors.SYNTAX);
         } else if (abort) {
-            boolean wasDelayed = HandOverNotices.of(call.server()).abortShutdowns();
-            if (call.server().process().abortShutdown() || wasDelayed) {
+            if (call.server().process().abortShutdown()) {
                 call.reply().ok();
             } else {
                 call.reply().error(ServerErrors.NO_SHUTDOWN);
@@ -120,10 +120,18 @@ public final class ControlCommands {
     }
 
     private static void shutDown(Call call, ShutdownRequest request) {
-        Turn turn = request.now() ? Turn.GO : HandOverNotices.of(call.server()).turnOfCommand(call.client());
-        if (turn == Turn.GO && call.server().process().shutdown(request)) {
-            call.client().closeAfterReply(true);
-        } else if (turn != Turn.WAIT) {
+        ServerProcess process = call.server().process();
+        Client client = call.client();
+        boolean waits = Wait.find(client, request) != null || !request.now() && process.delaysShutdown();
+        Boolean ends = waits
+                ? Wait.<Boolean>ask(client, request, wait -> process.shutdownLater(request, wait.skipChecks()::answer))
+                : Boolean.valueOf(process.shutdown(request));
+        if (ends == null) {
+            return;
+        }
+        if (ends) {
+            client.closeAfterReply(true);
+        } else {
             call.reply().error(ServerErrors.SHUTDOWN_FAILED);
         }
     }

@@ -46,6 +46,10 @@ final class ProcessSections {
                 .field("io_threads_active", 0)
                 .field("event_loops", process.eventLoops())
                 .field("warm", process.isWarm() ? 1 : 0);
+        long shutdownInMs = process.shutdownInMs();
+        if (shutdownInMs >= 0) {
+            out.field("shutdown_in_milliseconds", shutdownInMs);
+        }
         String zone = now.settings().cluster.zone.value();
         if (!zone.isEmpty()) {
             out.field("availability_zone", zone);
