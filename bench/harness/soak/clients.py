@@ -83,7 +83,7 @@ class CacheAside(Application):
         super().__init__(ledger)
         self.weights = list(itertools.accumulate((rank + 1) ** -0.9 for rank in range(ROWS)))
         self.versions: dict[str, int] = {}
-        self.invalidations: dict[tuple[str, int], tuple[float, float]] = {}  # sent and acknowledged
+        self.invalidations: dict[tuple[str, int], float] = {}  # when they were acknowledged
         self.in_doubt: set[tuple[str, int]] = set()
         self.changed: str | None = None
 
@@ -104,23 +104,22 @@ class CacheAside(Application):
                     raise
                 return
         read = key, self.version_in(key, value)
-        sent, acknowledged = self.invalidations.get(read, (began, began))
+        acknowledged = self.invalidations.get(read, began)
         if began - acknowledged <= STALE_S:
             return
         if read in self.in_doubt:
             self.ledger.count("stale reads after a SET that had timed out")
         else:
-            self.ledger.missed_write(f"{key} is stale despite its DEL", sent, acknowledged)
+            self.ledger.missed_write(f"{key} is stale despite its DEL", acknowledged)
 
     def change(self, client: Client) -> None:
         """Changes a row, unless the last one still has to be invalidated."""
         if self.changed is None:
             self.changed = self._key()
             self.versions[self.changed] = self.versions.get(self.changed, 0) + 1
-        sent = time.monotonic()
         with client as cache:
             cache.delete(self.changed)
-        self.invalidations[self.changed, self.versions[self.changed] - 1] = sent, time.monotonic()
+        self.invalidations[self.changed, self.versions[self.changed] - 1] = time.monotonic()
         self.changed = None
 
 
@@ -135,7 +134,6 @@ class Sessions(Application):
         user = random.randrange(SESSIONS_EACH)
         # A session whose write is in doubt is abandoned.
         key, version = self.known.pop(user, (f"session:{random.getrandbits(64)}", 0))
-        sent = time.monotonic()
         with writer as cache:
             cache.pipeline().hset(key, "data", value_of(key, version)).expire(key, 600).execute()
         acknowledged = time.monotonic()
@@ -147,7 +145,7 @@ class Sessions(Application):
         if is_gone:
             self.ledger.count("sessions that were evicted or lost")
         elif value is None or self.version_in(key, value) != version:
-            self.ledger.missed_write(f"{key} lacks its update", sent, acknowledged)
+            self.ledger.missed_write(f"{key} lacks its update", acknowledged)
 
 
 class Queue(Application):
@@ -156,14 +154,15 @@ class Queue(Application):
     def __init__(self, ledger: Ledger) -> None:
         super().__init__(ledger)
         self.numbers = itertools.count()
-        self.enqueued: dict[str, tuple[float, float]] = {}
+        self.enqueued: dict[str, float] = {}  # when they were acknowledged
         self.done: set[str] = set()
 
     def enqueue(self, client: Client) -> None:
-        key, sent = f"job:{next(self.numbers)}", time.monotonic()
+        key = f"job:{next(self.numbers)}"
         with client as cache:
-            cache.pipeline().set(key, value_of(key, 0)).lpush("jobs", key).execute()
-        self.enqueued[key] = sent, time.monotonic()
+            # A hash without a TTL is state, whereas a string could be evicted.
+            cache.pipeline().hset(key, "payload", value_of(key, 0)).lpush("jobs", key).execute()
+        self.enqueued[key] = time.monotonic()
 
     def work(self, client: Client) -> None:
         taken = f"jobs:{client.home}"
@@ -172,11 +171,11 @@ class Queue(Application):
             if key is None:
                 return
             seen = time.monotonic()
-            value = cache.get(key)
+            value = cache.hget(key, "payload")
             if key in self.done:
                 self.ledger.count("jobs that were delivered again")
             elif value is None:
-                self.ledger.missed_write(f"{key} has no payload", *self.enqueued.get(key, (seen, seen)))
+                self.ledger.missed_write(f"{key} has no payload", self.enqueued.get(key, seen))
             else:
                 self.version_in(key, value)
             self.done.add(key)
@@ -187,7 +186,7 @@ class Queue(Application):
         while (left := self.enqueued.keys() - self.done.copy()) and time.monotonic() < deadline:
             time.sleep(0.5)
         for key in left:
-            self.ledger.missed_write(f"{key} never ran", *self.enqueued[key])
+            self.ledger.missed_write(f"{key} never ran", self.enqueued[key])
 
 
 class Messages(Application):
@@ -224,7 +223,7 @@ class Messages(Application):
         if number <= previous and history[number]:
             self.ledger.violation(f"message {number} of {channel} came after {previous}")
         for times in filter(None, history[previous + 1 : number]):
-            self.ledger.missed_write(f"a subscriber missed a message of {channel}", *times)
+            self.ledger.missed_message(f"a subscriber missed a message of {channel}", *times)
         last[channel] = max(number, previous)
 
 

@@ -17,7 +17,7 @@ VIOLATIONS_SHOWN = 50
 class Fault:
     kind: str
     host: str
-    may_lose_writes: bool
+    may_lose_messages: bool
     began: float = field(default_factory=time.monotonic)
     in_effect: float = float("inf")
 
@@ -51,14 +51,18 @@ class Ledger:
                 self.violations.append(f"{time.strftime('%H:%M:%S')} {text}")
                 say(f"VIOLATION: {text}")
 
-    def missed_write(self, what: str, sent: float, acknowledged: float) -> None:
-        """Records that an acknowledged write had no effect. Only the loss of its primary excuses that."""
+    def missed_write(self, what: str, acknowledged: float) -> None:
+        """Records that an acknowledged write other than a fill had no effect. No fault excuses that."""
+        self.violation(f"{what}, acknowledged {time.monotonic() - acknowledged:.3f} s ago")
+
+    def missed_message(self, what: str, sent: float, acknowledged: float) -> None:
+        """Records that a published message did not arrive. Only the loss of its primary excuses that."""
         if any(
-            fault.may_lose_writes
+            fault.may_lose_messages
             and fault.began - LOSS_BOUND_S <= acknowledged
             and sent <= fault.in_effect + LOSS_BOUND_S
             for fault in self.faults
         ):
-            self.count("reads that missed a write lost in a failover")
+            self.count("messages lost in a failover")
         else:
-            self.violation(f"{what}, acknowledged {time.monotonic() - acknowledged:.3f} s ago")
+            self.missed_write(what, acknowledged)

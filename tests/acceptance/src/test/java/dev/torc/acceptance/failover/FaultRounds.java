@@ -3,8 +3,8 @@ package dev.torc.acceptance.failover;
 import dev.torc.acceptance.failover.RedirectedConnections.Reads;
 import dev.torc.acceptance.history.Linearizability;
 import dev.torc.acceptance.history.Linearizability.Verdict;
-import dev.torc.acceptance.history.LossBound;
 import dev.torc.acceptance.history.Operation;
+import dev.torc.acceptance.history.Unconfirmed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +25,6 @@ final class FaultRounds implements AutoCloseable {
     /** Twice the lease. */
     private static final int LONGEST_MS = 6_000;
 
-    private static final long LOSS_NS = TimeUnit.MILLISECONDS.toNanos(1_000);
-    private static final int CHANGES = 12;
     private static final int STEPS = 2_000_000;
     private static final Pattern LOCAL_READS = Pattern.compile("\ntorc_local_reads_served_total (\\d+)");
 
@@ -39,13 +37,13 @@ final class FaultRounds implements AutoCloseable {
     private int operations;
     private int undecided;
 
-    /** @param isStrict whether writes wait for a replica and for the disks, so that nothing may be lost */
+    /** @param isStrict whether fills and reads wait for a replica too, and writes for the disks */
     FaultRounds(Path home, boolean isStrict, boolean hasLocalReads, long seed) throws Exception {
         this.isStrict = isStrict;
         this.hasLocalReads = hasLocalReads;
         this.random = new Random(seed);
         System.out.println(
-                "Faults with -Dtorc.seed=" + seed + (isStrict ? ", replicas acknowledge" : ", asynchronous"));
+                "Faults with -Dtorc.seed=" + seed + (isStrict ? ", replicas acknowledge" : ", default settings"));
         List<String> settings = new ArrayList<>(List.of(LargeWrites.SMALL_BACKLOG));
         if (!hasLocalReads) { // an older node lacks this setting
             settings.addAll(List.of("--compression", isStrict ? "forced" : "yes"));
@@ -149,15 +147,11 @@ final class FaultRounds implements AutoCloseable {
     private void check(Map<String, List<Operation>> histories, List<String> story) {
         histories.forEach((key, history) -> {
             operations += history.size();
-            try {
-                List<Operation> allowed = isStrict ? history : LossBound.relax(history, LOSS_NS, CHANGES);
-                Linearizability.Result result = Linearizability.check(allowed, STEPS);
-                undecided += result.verdict() == Verdict.UNDECIDED ? 1 : 0;
-                if (result.verdict() == Verdict.VIOLATED) {
-                    report(key, story, result.explanation());
-                }
-            } catch (AssertionError e) {
-                report(key, story, String.valueOf(e.getMessage()));
+            List<Operation> allowed = isStrict ? history : Unconfirmed.relax(history, Histories.isCacheEntry(key));
+            Linearizability.Result result = Linearizability.check(allowed, STEPS);
+            undecided += result.verdict() == Verdict.UNDECIDED ? 1 : 0;
+            if (result.verdict() == Verdict.VIOLATED) {
+                report(key, story, result.explanation());
             }
         });
     }

@@ -18,10 +18,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Clients that read, write and delete the same few keys all the time, each value once, and what they saw. */
+/**
+ * Clients that read, write and delete the same few keys all the time, each value once, and what they saw. Half of the
+ * keys are cache entries (strings), and half are state (hashes).
+ */
 final class Histories implements AutoCloseable {
     private static final int CLIENTS = 6;
     private static final int KEYS = 12;
+    private static final String STATE = ":state";
 
     /** Some clients are impatient, so that their writes overtake each other; the others wait for every answer. */
     private static final int[] TIMEOUTS_MS = {700, 8_000};
@@ -61,7 +65,11 @@ final class Histories implements AutoCloseable {
     }
 
     private String key(int number) {
-        return name + ":" + number;
+        return name + ":" + number + (number % 2 == 0 ? "" : STATE);
+    }
+
+    static boolean isCacheEntry(String key) {
+        return !key.endsWith(STATE);
     }
 
     private long now() {
@@ -77,11 +85,17 @@ final class Histories implements AutoCloseable {
                 int kind = random.nextInt(10);
                 if (kind < 5) {
                     String value = "v" + values.incrementAndGet();
-                    call(connections, key, Kind.WRITE, value, "SET", key, value);
+                    if (isCacheEntry(key)) {
+                        call(connections, key, Kind.WRITE, value, "SET", key, value);
+                    } else {
+                        call(connections, key, Kind.WRITE, value, "HSET", key, "field", value);
+                    }
                 } else if (kind < 6) {
                     call(connections, key, Kind.WRITE, null, "DEL", key);
-                } else {
+                } else if (isCacheEntry(key)) {
                     call(connections, key, Kind.READ, null, "GET", key);
+                } else {
+                    call(connections, key, Kind.READ, null, "HGET", key, "field");
                 }
             }
         } catch (InterruptedException e) {

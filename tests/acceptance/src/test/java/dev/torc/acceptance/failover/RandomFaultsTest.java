@@ -18,8 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A cluster has random faults, alone and in pairs, while clients read and write. No client may see anything that one
- * cache could not have shown it, but for what a failover may lose. The test suite plays the same two pairs each time.
- * {@code -Dtorc.faults=100} plays as many random ones, after each fault alone, and writes docs/reliability/REPORT.md.
+ * cache could not have shown it, except that a failover may lose fills. The test suite plays the same two pairs each
+ * time. {@code -Dtorc.faults=100} plays as many random ones, after each fault alone, and writes
+ * docs/reliability/REPORT.md.
  */
 @Large
 class RandomFaultsTest {
@@ -42,8 +43,9 @@ class RandomFaultsTest {
 
             A fault lasts up to six seconds, twice the lease. Six clients read, write and delete the same 12 keys
             meanwhile, each value once, and a seventh sends FLUSHALL. Afterwards all copies of a shard must have the same
-            digest. What the clients saw is checked for each key: with waiting replicas it must be linearizable. By
-            default a failover may lose what was acknowledged within one second.
+            digest. What the clients saw is checked for each key: with `min-replicas-to-ack` it must be
+            linearizable. The same holds with default settings, except that the six cache entries may be missing, and
+            that a read may show a write which is never acknowledged. The other six keys are state.
 
             | mode | rounds | commands | inconclusive histories | invalid histories |
             |---|---|---|---|---|
@@ -51,12 +53,12 @@ class RandomFaultsTest {
             """;
 
     @Test
-    void clientsSeeWhatOneCacheCouldShow(@TempDir Path strict, @TempDir Path asynchronous) throws Exception {
+    void clientsSeeWhatOneCacheCouldShow(@TempDir Path strict, @TempDir Path defaults) throws Exception {
         long seed = Long.getLong("torc.seed", PAIRS == 0 ? SHORT_SEED : System.nanoTime());
         List<String> rows = new ArrayList<>();
         List<String> wrong = new ArrayList<>();
-        for (boolean isStrict : PAIRS == 0 ? new boolean[] {true} : new boolean[] {true, false}) {
-            try (FaultRounds faults = new FaultRounds(isStrict ? strict : asynchronous, isStrict, false, seed)) {
+        for (boolean isStrict : PAIRS == 0 ? new boolean[] {false} : new boolean[] {false, true}) {
+            try (FaultRounds faults = new FaultRounds(isStrict ? strict : defaults, isStrict, false, seed)) {
                 if (PAIRS > 0) {
                     faults.playEach();
                 }

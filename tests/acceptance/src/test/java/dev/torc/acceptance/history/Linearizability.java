@@ -124,10 +124,10 @@ public final class Linearizability {
             int operation = event < n ? event : event - n;
             boolean isRead = operations.get(operation).isRead();
             boolean ends = event >= n;
-            boolean fits = ends ? operations.get(operation).mayBeUndone() : !isRead || values[operation] == value;
-            int valueAfter = ends ? value : values[operation];
+            boolean fits = !ends && (!isRead || values[operation] == value);
+            int valueAfter = values[operation];
             if (fits && (isRead || seen.add((done ^ marks[operation]) * 31 + valueAfter))) {
-                taken.push(new Step(operation, value, isRead || ends));
+                taken.push(new Step(operation, value, isRead));
                 done ^= marks[operation];
                 value = valueAfter;
                 remove(operation);

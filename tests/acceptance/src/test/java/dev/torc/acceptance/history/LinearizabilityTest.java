@@ -1,7 +1,6 @@
 package dev.torc.acceptance.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.history.Linearizability.Verdict;
 import dev.torc.acceptance.history.Operation.Kind;
@@ -104,14 +103,21 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aFailoverMayLoseWhatWasAnsweredLast() {
-        List<Operation> history =
-                List.of(write("1", 0, 1), write("2", 100, 101), read("2", 102, 103), at("b", read("1", 200, 201)));
-        assertThat(verdict(history)).isEqualTo(Verdict.VIOLATED);
-        assertThat(verdict(LossBound.relax(history, 50, 1))).isEqualTo(Verdict.LINEARIZABLE);
-        List<Operation> older =
-                List.of(write("1", 0, 1), write("2", 10, 11), read("2", 102, 103), at("b", read("1", 200, 201)));
-        assertThat(verdict(LossBound.relax(older, 50, 1))).isEqualTo(Verdict.VIOLATED);
-        assertThatThrownBy(() -> LossBound.relax(history, 50, 0)).isInstanceOf(AssertionError.class);
+    void aFailoverMayLoseAFillButBringsNoStaleValueBack() {
+        List<Operation> miss = List.of(write("1", 0, 1), read("1", 2, 3), at("b", read(null, 4, 5)));
+        assertThat(verdict(Unconfirmed.relax(miss, true))).isEqualTo(Verdict.LINEARIZABLE);
+        assertThat(verdict(Unconfirmed.relax(miss, false))).isEqualTo(Verdict.VIOLATED);
+        List<Operation> stale = List.of(write("1", 0, 1), write(null, 2, 3), at("b", read("1", 4, 5)));
+        assertThat(verdict(Unconfirmed.relax(stale, true))).isEqualTo(Verdict.VIOLATED);
+    }
+
+    @Test
+    void aFailoverMayUndoAWriteThatWasReadButNotAcknowledged() {
+        for (String value : new String[] {"2", null}) {
+            List<Operation> history = List.of(
+                    write("1", 0, 1), write(value, 2, Operation.UNKNOWN), read(value, 3, 4), at("b", read("1", 5, 6)));
+            assertThat(verdict(history)).isEqualTo(Verdict.VIOLATED);
+            assertThat(verdict(Unconfirmed.relax(history, false))).isEqualTo(Verdict.LINEARIZABLE);
+        }
     }
 }

@@ -10,19 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param endNs when the reply was read; {@link #UNKNOWN}: none came, so it may have an effect at any later time, or
  *     none
  * @param server the process that answered; empty if there were several
- * @param mayBeUndone it may count as if it had never happened, though it was acknowledged
  */
-public record Operation(
-        Kind kind, @Nullable String value, long sentNs, long endNs, String server, boolean mayBeUndone) {
+public record Operation(Kind kind, @Nullable String value, long sentNs, long endNs, String server) {
     public static final long UNKNOWN = Long.MAX_VALUE;
 
     public enum Kind {
         READ,
         WRITE
-    }
-
-    public Operation(Kind kind, @Nullable String value, long sentNs, long endNs, String server) {
-        this(kind, value, sentNs, endNs, server, false);
     }
 
     boolean isRead() {
@@ -33,14 +27,9 @@ public record Operation(
         return endNs != UNKNOWN;
     }
 
-    Operation undoable() {
-        return new Operation(kind, value, sentNs, endNs, server, true);
-    }
-
     @Override
     public String toString() {
         String end = isKnown() ? Long.toString(endNs / 1000) : "?";
-        return kind + " " + value + " [" + sentNs / 1000 + ", " + end + "] us " + server
-                + (mayBeUndone ? " (may be undone)" : "");
+        return kind + " " + value + " [" + sentNs / 1000 + ", " + end + "] us " + server;
     }
 }

@@ -186,8 +186,9 @@ final class Clients {
 
     private Written write(Observer at, int shard, String... command) {
         long sentNs = Time.nowNs();
-        if (at.host.equals(PROXY)) {
-            return new Written(at.call(command), sentNs, Time.nowNs(), null); // it may change the node between commands
+        // The proxy may change the node between commands. Other writes must be confirmed without a witness's help.
+        if (at.host.equals(PROXY) || !List.of(command).contains("TAGS")) {
+            return new Written(at.call(command), sentNs, Time.nowNs(), null);
         }
         String id = unique();
         List<RespReply> replies = at.callAll(
@@ -258,7 +259,7 @@ final class Clients {
             at.call("DELEX", lock, "IFEQ", holder);
         }
         if (taken.endNs < untilNs) {
-            history.holds().add(new Hold(lock, taken.endNs, untilNs, at.host, taken.witness));
+            history.holds().add(new Hold(lock, taken.endNs, untilNs, at.host));
         }
     }
 

@@ -64,7 +64,7 @@ enum ClusterFault {
     },
     /**
      * The primary keeps one replica and all clients. The managers reach only the other replica, which is out of sync.
-     * They promote it after half a minute.
+     * They wait half a minute for the others, and must not promote it then either.
      */
     SUCCESSOR_OUT_OF_SYNC(Service.MAY_STOP) {
         @Override
@@ -75,8 +75,7 @@ enum ClusterFault {
             Thread.sleep(3_000);
             scene.cut(near, MANAGERS);
             scene.cut(List.of(APPLICATION), List.of(far));
-            Time.within(Duration.ofSeconds(40), () -> scene.cluster.thinksItLeads(far));
-            Thread.sleep(5_000);
+            Thread.sleep(40_000);
         }
     },
     MANAGERS_CUT_OFF(Service.MAY_STOP) {
@@ -149,7 +148,7 @@ enum ClusterFault {
         }
     };
 
-    /** What all clients get while the fault lasts, if writes wait for a replica. */
+    /** What all clients get while the fault lasts. */
     enum Service {
         GOES_ON,
         MAY_STOP
@@ -162,11 +161,6 @@ enum ClusterFault {
     }
 
     abstract void play(Scene scene) throws Exception;
-
-    /** Whether the managers give up acknowledged writes in this fault, as {@code --lost-data continue} tells them. */
-    boolean losesData() {
-        return this == SUCCESSOR_OUT_OF_SYNC;
-    }
 
     @Override
     public String toString() {

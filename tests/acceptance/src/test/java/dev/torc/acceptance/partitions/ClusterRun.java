@@ -5,6 +5,7 @@ import static dev.torc.acceptance.partitions.ClusterFault.BLIND_MANAGER;
 import static dev.torc.acceptance.partitions.ClusterFault.FLAPPING;
 import static dev.torc.acceptance.partitions.ClusterFault.ONE_WAY;
 import static dev.torc.acceptance.partitions.ClusterFault.PARTIAL;
+import static dev.torc.acceptance.partitions.ClusterFault.PRIMARY_CUT_OFF;
 import static dev.torc.acceptance.partitions.ClusterFault.REPLICA_CUT_FROM_PRIMARY;
 import static dev.torc.acceptance.partitions.ClusterFault.REPLICA_CUT_OFF;
 import static dev.torc.acceptance.partitions.ClusterFault.SUCCESSOR_CUT_OFF;
@@ -37,15 +38,16 @@ final class ClusterRun {
     /**
      * Faults that happen together. They are aimed at the shards in turn.
      *
-     * @param isStrict whether writes wait for a replica
+     * @param isStrict whether {@code min-replicas-to-ack} is set; otherwise all settings have their defaults
      */
     private record Round(boolean isStrict, List<ClusterFault> faults) {}
 
     private static final List<Round> SHORT = List.of(
-            new Round(true, List.of(REPLICA_CUT_FROM_PRIMARY, SUCCESSOR_CUT_OFF)),
-            new Round(true, List.of(BLIND_MANAGER, REPLICA_CUT_OFF)),
-            new Round(true, List.of(ONE_WAY, PARTIAL, FLAPPING)),
-            new Round(true, List.of(BLACK_HOLE)),
+            new Round(false, List.of(REPLICA_CUT_FROM_PRIMARY, SUCCESSOR_CUT_OFF)),
+            new Round(false, List.of(BLIND_MANAGER, REPLICA_CUT_OFF)),
+            new Round(false, List.of(ONE_WAY, PARTIAL, FLAPPING)),
+            new Round(false, List.of(BLACK_HOLE)),
+            new Round(true, List.of(PRIMARY_CUT_OFF, REPLICA_CUT_FROM_PRIMARY)),
             new Round(false, List.of(SUCCESSOR_OUT_OF_SYNC)));
 
     private final Random random;
@@ -85,11 +87,11 @@ final class ClusterRun {
     private List<Round> eachAndRandom(int pairs) {
         List<ClusterFault> faults = new ArrayList<>(List.of(ClusterFault.values()));
         List<Round> rounds = new ArrayList<>();
-        faults.forEach(fault -> rounds.add(new Round(!fault.losesData(), List.of(fault))));
+        faults.forEach(fault -> rounds.add(new Round(false, List.of(fault))));
         for (int i = 0; i < pairs; i++) {
             Collections.shuffle(faults, random);
             List<ClusterFault> pair = List.copyOf(faults.subList(0, SplitCluster.SHARDS));
-            rounds.add(new Round(random.nextBoolean() && pair.stream().noneMatch(ClusterFault::losesData), pair));
+            rounds.add(new Round(random.nextInt(4) == 0, pair));
         }
         return rounds;
     }
@@ -104,7 +106,7 @@ final class ClusterRun {
         double slowness = Time.slowness();
 
         playTogether(round.faults);
-        if (round.isStrict && round.faults.stream().allMatch(fault -> fault.service == Service.GOES_ON)) {
+        if (round.faults.stream().allMatch(fault -> fault.service == Service.GOES_ON)) {
             awaitService(clients, DETOUR, "while the faults last");
         }
         slowness = Math.max(slowness, Time.slowness());

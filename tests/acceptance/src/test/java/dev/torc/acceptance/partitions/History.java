@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the clients of one round have sent and seen. Any thread may add to it. Times are those of {@link Time}.
  *
- * <p>By default a failover may lose acknowledged writes. So a client adds a <i>witness</i> to a set in the same shard,
- * right behind its write and on the same connection. If the set has the witness in the end, the write was never lost.
+ * <p>By default a failover may lose fills, and a client cannot tell whether its SET was one. So it adds a
+ * <i>witness</i> to a set in the same shard, right behind the SET and on the same connection. The witness is no fill,
+ * so its acknowledgement confirms both.
  */
 record History(Queue<Change> changes, Queue<Read> reads, Queue<Hold> holds) {
     History() {
@@ -56,7 +57,7 @@ record History(Queue<Change> changes, Queue<Read> reads, Queue<Hold> holds) {
      * @param value unique in the run; null for an invalidation
      * @param endNs when it was acknowledged, or {@link Operation#UNKNOWN}
      * @param by the host that was asked
-     * @param witness null if none was acknowledged
+     * @param witness null if none was sent or acknowledged
      */
     record Change(
             Key key,
@@ -89,12 +90,7 @@ record History(Queue<Change> changes, Queue<Read> reads, Queue<Hold> holds) {
     }
 
     /** The time in which a client was sure to hold a lock. */
-    record Hold(
-            String lock,
-            long fromNs,
-            long untilNs,
-            String by,
-            @Nullable Witness witness) {
+    record Hold(String lock, long fromNs, long untilNs, String by) {
         @Override
         public String toString() {
             return "%s from %s (%s to %s)".formatted(lock, by, Time.seconds(fromNs), Time.seconds(untilNs));

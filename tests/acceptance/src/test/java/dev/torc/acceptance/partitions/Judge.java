@@ -12,14 +12,12 @@ import dev.torc.acceptance.partitions.History.Hold;
 import dev.torc.acceptance.partitions.History.Key;
 import dev.torc.acceptance.partitions.History.Read;
 import dev.torc.acceptance.partitions.History.Way;
-import dev.torc.acceptance.partitions.History.Witness;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a round's history against the promises. No check but the age in tracking clients depends on the machine's
@@ -27,10 +25,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>No read is older than its {@link Way}'s bound. A read's age begins when the first change was acknowledged that
- *       followed its value and was never lost.
+ *       followed its value and must not be lost.
  *   <li>No primary acknowledges a write that was sent after its successor had acknowledged one.
- *   <li>Two clients never hold a lock at the same time, unless a failover has lost one of the two writes.
- *   <li>If writes wait for a replica, none is lost, and the primaries' replies are linearizable.
+ *   <li>Two clients never hold a lock at the same time.
+ *   <li>No acknowledged write is lost, unless it may have been a fill.
+ *   <li>With {@code min-replicas-to-ack}, fills are not lost either, and the primaries' replies are linearizable.
  * </ol>
  */
 final class Judge {
@@ -45,7 +44,7 @@ final class Judge {
     private final Map<String, String> broken = new LinkedHashMap<>();
 
     /**
-     * @param isStrict whether writes have waited for a replica
+     * @param isStrict whether {@code min-replicas-to-ack} was set
      * @param survivors the witnesses that the cluster has in the end
      */
     Judge(History history, boolean isStrict, Set<String> survivors, ClusterFigures figures) {
@@ -75,25 +74,29 @@ final class Judge {
                 .values()
                 .forEach(this::checkPrimaries);
         history.changes().stream().filter(Change::isAcknowledged).forEach(this::checkLoss);
-        history.holds().stream()
-                .filter(hold -> wasKept(hold.witness()))
-                .collect(groupingBy(Hold::lock))
-                .values()
-                .forEach(this::checkHolds);
+        history.holds().stream().collect(groupingBy(Hold::lock)).values().forEach(this::checkHolds);
         return List.copyOf(broken.values());
     }
 
-    private boolean wasKept(@Nullable Witness witness) {
-        return isStrict || witness != null && survivors.contains(witness.id());
+    /** Returns a key's acknowledged changes that cannot have been fills, or are confirmed for another reason. */
+    private List<Change> confirmed(List<Change> changes) {
+        long presentNs = changes.stream()
+                .filter(change -> change.key().ending() == Ending.NOTHING && change.witness() != null)
+                .mapToLong(Change::endNs)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return changes.stream()
+                .filter(Change::isAcknowledged)
+                .filter(change ->
+                        isStrict || change.value() == null || change.witness() != null || change.sentNs() > presentNs)
+                .sorted(comparingLong(Change::endNs))
+                .toList();
     }
 
     private void checkAges(List<Change> changes, List<Read> reads, double slowness) {
         Map<String, Change> writes = new HashMap<>();
         changes.stream().filter(change -> change.value() != null).forEach(change -> writes.put(change.value(), change));
-        List<Change> kept = changes.stream()
-                .filter(change -> change.isAcknowledged() && wasKept(change.witness()))
-                .sorted(comparingLong(Change::endNs))
-                .toList();
+        List<Change> kept = confirmed(changes);
         for (Read read : reads) {
             Change write = writes.get(read.value());
             if (write == null && read.value() != null) {
@@ -152,11 +155,7 @@ final class Judge {
     private void checkLoss(Change change) {
         figures.count(change.value() == null ? "acknowledged invalidations" : "acknowledged writes");
         if (change.witness() != null && !survivors.contains(change.witness().id())) {
-            if (isStrict) {
-                broken.putIfAbsent("lost", "a lost write: the witness of " + change);
-            } else {
-                figures.count("writes that failovers lost without `min-replicas-to-ack`");
-            }
+            broken.putIfAbsent("lost", "a lost write: the witness of " + change);
         }
     }
 

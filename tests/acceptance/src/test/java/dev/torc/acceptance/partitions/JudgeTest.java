@@ -48,13 +48,31 @@ class JudgeTest {
     }
 
     @Test
-    void onlyWritesThatDoNotWaitMayBeLost() {
-        change("old", 1, 1);
+    void aWitnessMustNotBeLost() {
         survivors.remove(change("lost", 3, 1).id());
-        read(Way.PRIMARY, "old", 9);
+        assertThat(verdict(false)).singleElement().asString().startsWith("a lost write");
+    }
 
+    @Test
+    void aFillMayBeLostButAnOverwriteMayNot() {
+        Key key = new Key("plain", 0, Ending.NOTHING);
+        history.changes().add(new Change(key, "fill", S, 2 * S, "proxy", null));
+        history.reads().add(new Read(Way.PRIMARY, key, null, 3 * S, 3 * S + 1, "node"));
         assertThat(verdict(false)).isEmpty();
-        assertThat(verdict(true)).anyMatch(promise -> promise.startsWith("a lost write"));
+        assertThat(verdict(true)).isNotEmpty();
+
+        history.changes().add(new Change(key, "old", 4 * S, 5 * S, "node", witness(5, 1)));
+        history.changes().add(new Change(key, "new", 6 * S, 7 * S, "proxy", null));
+        history.reads().add(new Read(Way.PRIMARY, key, "old", 8 * S, 8 * S + 1, "node"));
+        assertThat(verdict(false)).singleElement().asString().startsWith("an old value");
+    }
+
+    @Test
+    void anInvalidationMustNotBeLost() {
+        change("old", 1, 1);
+        history.changes().add(new Change(KEY, null, 3 * S, 4 * S, "node", null));
+        read(Way.PRIMARY, "old", 5);
+        assertThat(verdict(false)).singleElement().asString().startsWith("an old value");
     }
 
     @Test
@@ -80,11 +98,11 @@ class JudgeTest {
 
     @Test
     void holdersOfALockMustNotOverlap() {
-        history.holds().add(new Hold("lock", S, 9 * S, "node", witness(1, 1)));
-        history.holds().add(new Hold("other", 2 * S, 3 * S, "node", witness(2, 1)));
+        history.holds().add(new Hold("lock", S, 9 * S, "node"));
+        history.holds().add(new Hold("other", 2 * S, 3 * S, "node"));
         assertThat(verdict(false)).isEmpty();
 
-        history.holds().add(new Hold("lock", 5 * S, 6 * S, "node", witness(5, 1)));
+        history.holds().add(new Hold("lock", 5 * S, 6 * S, "node"));
         assertThat(verdict(false)).singleElement().asString().startsWith("two holders");
     }
 

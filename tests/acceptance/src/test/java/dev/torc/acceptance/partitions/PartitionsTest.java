@@ -32,14 +32,16 @@ class PartitionsTest {
     private static final String CLUSTER = """
             Three managers, two shards with two replicas each, a proxy and an application with the Java client each have a
             network namespace. A firewall silently drops their packets. Each fault is injected alone, and then in
-            random pairs, with `min-replicas-to-ack 1` or without it. Most last about ten seconds, the black hole 29.
+            random pairs. Most last about ten seconds, the black hole 29. All settings have their defaults, except that
+            every fourth pair has `min-replicas-to-ack 1`.
 
             Clients write, invalidate, lock and read at every node, on both sides of each cut. The test fails if:
 
             - a value is older than its bound, counted from the acknowledgement of the next write or invalidation;
             - a primary acknowledges a write after its successor has;
-            - two clients hold a lock at the same time, unless a failover was allowed to lose one of their writes;
-            - with `min-replicas-to-ack 1`, a write is lost, or the primaries' replies are not linearizable;
+            - two clients hold a lock at the same time;
+            - an acknowledged write other than a fill is lost;
+            - with `min-replicas-to-ack 1`, a fill is lost, or the primaries' replies are not linearizable;
             - a kind of client is not served 10 seconds after the network has healed.
 
             """;

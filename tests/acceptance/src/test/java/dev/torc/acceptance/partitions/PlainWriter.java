@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** A client without cluster mode that keeps writing, and moves on to the next machine when its connection fails. */
+/**
+ * A client without cluster mode that keeps writing, and moves on to the next machine when its connection fails. Its
+ * writes are conditional, so none is a fill.
+ */
 final class PlainWriter implements AutoCloseable {
     private static final int TIMEOUT_MS = 3_000;
 
@@ -39,7 +42,7 @@ final class PlainWriter implements AutoCloseable {
                 while (works && !isClosed) {
                     long nowNs = Time.nowNs();
                     String key = addresses.getFirst() + ":" + nowNs;
-                    works = server.call("SET", key, "value").text().equals("OK");
+                    works = server.call("SET", key, "value", "NX").text().equals("OK");
                     if (works) {
                         acknowledged.put(key, nowNs);
                     }

@@ -47,7 +47,7 @@ final class SplitCluster {
         for (String manager : MANAGERS) {
             start(
                     manager,
-                    "manager --id %d --managers %s --dir . --shards %d --replicas 2 --lost-data continue",
+                    "manager --id %d --managers %s --dir . --shards %d --replicas 2",
                     MANAGERS.indexOf(manager) + 1,
                     ensemble,
                     SHARDS);

@@ -7,7 +7,6 @@ import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.stream.Collectors;
 /** The life of a cluster of {@code torc up}, in a {@link Sandbox}. */
 final class UpRun {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
-    private static final Duration LOSS_BOUND = Duration.ofSeconds(1);
 
     private final UpMachines machines;
     private final Hosts hosts;
@@ -76,7 +74,7 @@ final class UpRun {
             Collections.rotate(addresses, -i);
             writers.add(new PlainWriter(addresses, password("a", "password")));
         }
-        check(Duration.ZERO);
+        check();
     }
 
     /** The writers still reach the isolated machine. */
@@ -89,7 +87,7 @@ final class UpRun {
         awaitWrites();
         hosts.heal();
         alive.add(host);
-        check(LOSS_BOUND);
+        check();
     }
 
     private void loseAndRestart(String host) throws Exception {
@@ -97,14 +95,14 @@ final class UpRun {
         awaitWrites();
         TryPlan.delete(machines.disk(host));
         machines.start(host, up);
-        check(LOSS_BOUND);
+        check();
     }
 
     private void handOver(String host) throws Exception {
         machines.end(List.of(host), ProcessHandle::destroy);
         machines.awaitLine(host, "Handed the primary role over");
         machines.start(host, up);
-        check(Duration.ZERO);
+        check();
     }
 
     private void replace(String dead, String next) throws Exception {
@@ -121,7 +119,7 @@ final class UpRun {
             machines.awaitLine(host, hosts.address(next) + ":6379");
         }
         alive.add(next);
-        check(LOSS_BOUND);
+        check();
     }
 
     /** Only the supervisors are killed. None of the original peers is left by now. */
@@ -131,7 +129,7 @@ final class UpRun {
         for (String host : alive) {
             machines.start(host, "torc up");
         }
-        check(LOSS_BOUND);
+        check();
     }
 
     private void grow() throws Exception {
@@ -142,7 +140,7 @@ final class UpRun {
         assertThat(machines.run("a", UpMachines.manual("resize --shards 2"))).containsSubsequence("CROSSSLOT", "Done");
         alive.add("a");
         awaitWrites();
-        assertLoss(Duration.ZERO);
+        assertNothingLost();
         try (RespConnection proxy = connect("a", 6379, "password")) {
             proxy.expect("MSET", "a", "1", "b", "2");
             assertThat(proxy.call("RENAME", "a", "b").text()).startsWith("CROSSSLOT");
@@ -195,7 +193,7 @@ final class UpRun {
         }
     }
 
-    private void check(Duration allowedLoss) throws Exception {
+    private void check() throws Exception {
         awaitReady();
         hosts.await(
                 "both replicas are in sync",
@@ -205,18 +203,13 @@ final class UpRun {
                                 .count()
                         == 2);
         awaitWrites();
-        assertLoss(allowedLoss);
+        assertNothingLost();
     }
 
-    private void assertLoss(Duration allowed) throws IOException {
+    private void assertNothingLost() throws IOException {
         try (RespConnection proxy = connect(alive.getFirst(), 6379, "password")) {
-            List<Long> lost = writers.stream()
-                    .flatMap(writer -> writer.lost(proxy).stream())
-                    .sorted()
-                    .toList();
-            Time.tell(lost.size() + " acknowledged writes were lost");
-            if (!lost.isEmpty()) {
-                assertThat(Duration.ofNanos(lost.getLast() - lost.getFirst())).isLessThan(allowed);
+            for (PlainWriter writer : writers) {
+                assertThat(writer.lost(proxy)).as("acknowledged, and lost").isEmpty();
             }
         }
     }
