@@ -43,7 +43,7 @@ final class Play {
     /** Rows that have failed, that have rightly not arrived, or whose later life is uncertain. */
     private final Set<Row> done = new HashSet<>();
 
-    private final Map<Attribute, Outcome> outcomes = new ConcurrentHashMap<>();
+    private final Map<Row, Outcome> outcomes = new ConcurrentHashMap<>();
     private final Set<Server> sources = ConcurrentHashMap.newKeySet();
     private int written;
 
@@ -224,18 +224,18 @@ final class Play {
             done.add(row);
         }
         strays.forEach(key -> failures.add("no row | " + this + " | a key that nobody wrote, in database " + key));
-        Map<Row, Integer> writes = path.moment().writesOf(story, looks);
+        Map<Row, Integer> writes = path.moment().writesOf(story, looks, this::outcome);
         looks.forEach((row, look) -> failIfAny(
                 row,
                 "after the path",
-                look.differenceFrom(outcome(row).expected(story.states(row).get(writes.getOrDefault(row, 0))))));
+                outcome(row).difference(look, story.states(row).get(writes.getOrDefault(row, 0)))));
         return story.meanwhile.stream()
                 .filter(turn -> writes.merge(turn.row(), -1, Integer::sum) < 0)
                 .toList();
     }
 
     private Outcome outcome(Row row) {
-        return outcomes.computeIfAbsent(row.attribute, attribute -> Exemption.of(attribute, path));
+        return outcomes.computeIfAbsent(row, _ -> Exemption.of(row, path));
     }
 
     private synchronized void check(String when, Server server, List<Turn> turns) {
@@ -245,7 +245,7 @@ final class Play {
         for (int i = 0; i < open.size(); i++) {
             Row row = open.get(i).row();
             if (outcome(row).mayArrive()) {
-                failIfAny(row, when, replies.get(i).differenceFrom(outcome(row).expected(story.replies(open.get(i)))));
+                failIfAny(row, when, outcome(row).difference(replies.get(i), story.replies(open.get(i))));
             }
         }
     }

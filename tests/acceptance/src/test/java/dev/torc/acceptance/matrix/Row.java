@@ -35,7 +35,9 @@ final class Row {
         name = ((type == null ? "" : type.name() + "__") + attribute.name + (isEdited ? "__edited" : ""))
                 .replaceAll("\\W", "_");
         proof = steps(attribute.proof, seed);
-        look = Step.of(type == null ? attribute.reads : "TYPE $; TORC CLASS $; " + EXPIRY + "; " + type.family().reads);
+        // The provisional mark takes the origin's place, and not every path carries that mark.
+        String keyClass = attribute.name.equals("provisional") ? "" : "TORC CLASS $; ";
+        look = Step.of(type == null ? attribute.reads : "TYPE $; " + keyClass + EXPIRY + "; " + type.family().reads);
         before.addAll(steps(attribute.first, seed));
         if (type != null) {
             before.add(build.withOptions(attribute.options));

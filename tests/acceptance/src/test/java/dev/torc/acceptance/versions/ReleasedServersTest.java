@@ -82,6 +82,36 @@ class ReleasedServersTest {
         }
     }
 
+    @Test
+    void originsSurviveTheLastReleaseAndItsCountersBecomeState() throws Exception {
+        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
+                TorcProcess old = TorcProcess.server(home, "old").start(Build.SIXTH)) {
+            today.call("SET", "lock", "token", "NX", "EX", "3600");
+            today.call("HSETEX", "fields", "EX", "3600", "FIELDS", "1", "f", "v");
+            follow(old, today);
+            today.call("SETBIT", "bits", "9", "1");
+            awaitFollows(old, today);
+            old.call("REPLICAOF", "NO", "ONE");
+            old.call("EXPIRE", "lock", "7200");
+            old.call("HSET", "fields", "permanent", "v");
+            old.call("INCR", "counter");
+            old.call("PFADD", "visitors", "ann");
+            old.call("SET", "page", "text");
+            old.call("SET", "number", "1", "EX", "3600");
+            follow(today, old);
+            old.start(TODAY);
+
+            for (TorcProcess server : List.of(today, old)) {
+                for (String key : List.of("bits", "fields", "counter", "visitors")) {
+                    assertThat(server.call("TORC", "CLASS", key).text()).as(key).isEqualTo("state");
+                }
+                assertThat(server.call("TORC", "CLASS", "lock").text()).isEqualTo("short-lived");
+                assertThat(server.call("TORC", "CLASS", "page").text()).isEqualTo("cache-entry");
+                assertThat(server.call("TORC", "CLASS", "number").text()).isEqualTo("cache-entry");
+            }
+        }
+    }
+
     @Nightly
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "SECOND"})
