@@ -19,7 +19,7 @@
   </properties>
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>dev.torc</groupId><artifactId>torc-bom</artifactId><version>1.2.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>dev.torc</groupId><artifactId>torc-bom</artifactId><version>1.3.0</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>

@@ -11,6 +11,6 @@
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>org.redisson</groupId><artifactId>redisson</artifactId><version>4.8.0</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.torc</groupId><artifactId>torc-test-server</artifactId><version>1.2.0</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-test-server</artifactId><version>1.3.0</version><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -7,7 +7,7 @@
   <version>1</version>
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>dev.torc</groupId><artifactId>torc-bom</artifactId><version>1.2.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>dev.torc</groupId><artifactId>torc-bom</artifactId><version>1.3.0</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>
