@@ -238,6 +238,11 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
+    public void limitScripts(long limitNanos) {
+        scripts.timeLimitMs(TimeUnit.NANOSECONDS.toMillis(limitNanos));
+    }
+
+    @Override
     public long stalledNanos() {
         return replication.stalledNs();
     }

@@ -141,6 +141,9 @@ public interface ShardControl {
      */
     long scriptNanos();
 
+    /** Sets the run time after which a script is stopped, unless it has written. */
+    void limitScripts(long limitNanos);
+
     /**
      * Probes the event loops, and returns for how long the slowest has not responded. The time counts from the first of
      * a series of calls, so that nothing is probed while replicas keep up.

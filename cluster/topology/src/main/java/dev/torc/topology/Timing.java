@@ -75,4 +75,9 @@ public record Timing(long nodeTimeoutNanos, long maxLagNanos) {
     public long busyNanos() {
         return nodeTimeoutNanos * 10;
     }
+
+    /** Returns when a script that has not written is stopped, which is in time to prevent a failover. */
+    public long scriptLimitNanos() {
+        return busyNanos() - nodeTimeoutNanos;
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
@@ -120,6 +121,39 @@ class ScriptsTest extends PersistenceFixture {
             assertThat(other.ask("script kill")).isEqualTo("+OK");
             assertThat(runner.reply()).startsWith("-ERR Script killed");
             assertThat(runner.ask("ping")).isEqualTo("+PONG");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "eval \"while true do end\" 0",
+                "eval_ro \"while true do pcall(function() while true do end end) end\" 0",
+                "fcall spin 0"
+            })
+    void aScriptThatHasNotWrittenStopsAtTheTimeLimitAndItsRetrySooner(String command) throws Exception {
+        try (RunningServer server = new RunningServer();
+                TestClient runner = server.connect()) {
+            runner.ask("function load \"#!lua name=lib\\n"
+                    + "redis.register_function('spin', function() while true do end end)\"");
+            RunningScripts.of(server.server().state()).timeLimitMs(1_000);
+
+            runner.send((command + "\r\n").repeat(2));
+
+            assertThat(runner.reply()).startsWith("-ERR Script timed out after ");
+            assertThat(runner.reply()).matches("-ERR Script stopped after .* because it has just timed out.*");
+        }
+    }
+
+    @Test
+    void aScriptThatHasWrittenOutlivesTheTimeLimit() throws Exception {
+        try (RunningServer server = new RunningServer();
+                TestClient runner = server.connect()) {
+            RunningScripts.of(server.server().state()).timeLimitMs(500);
+
+            assertThat(runner.ask("eval \"redis.call('incr', 'n') local stop = os.clock() + 0.7"
+                            + " while os.clock() < stop do end return redis.call('incr', 'n')\" 0"))
+                    .isEqualTo(":2");
         }
     }
 

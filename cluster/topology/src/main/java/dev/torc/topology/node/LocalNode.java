@@ -186,6 +186,7 @@ public final class LocalNode {
             look();
         }
         known.refresh();
+        control.limitScripts(timing.scriptLimitNanos());
         role.tick(now);
         dataOf();
     }

@@ -696,6 +696,19 @@ class FailoverTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anEndlessScriptThatHasNotWrittenIsStoppedWithoutAFailover(int acks) {
+        play(acks, 2, (world, primary) -> {
+            int before = world.invariants.promotions();
+            world.running(primary).replication.beginReadOnlyScript();
+            world.run(SECOND);
+            awaitWrite(world, 31 * SECOND);
+            world.run(15 * SECOND);
+            assertThat(world.invariants.promotions()).isEqualTo(before);
+        });
+    }
+
     @Test
     void anEarlierScriptDoesNotExcuseAStuckPrimary() {
         play(1, 2, (world, primary) -> {

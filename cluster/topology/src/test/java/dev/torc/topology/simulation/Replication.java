@@ -76,6 +76,7 @@ final class Replication implements ShardControl {
     private boolean held;
     private boolean diskIsFull;
     private long scriptStartNanos;
+    private boolean isScriptStoppable;
     private long probeNanos;
     private boolean hasAbandonedFullSync;
     private boolean repliesStall;
@@ -493,9 +494,22 @@ final class Replication implements ShardControl {
         node.service.stall();
     }
 
+    void beginReadOnlyScript() {
+        beginScript();
+        isScriptStoppable = true;
+    }
+
     void endScript() {
         scriptStartNanos = 0;
+        isScriptStoppable = false;
         node.service.resume();
+    }
+
+    @Override
+    public void limitScripts(long limitNanos) {
+        if (isScriptStoppable && scriptNanos() >= limitNanos) {
+            endScript();
+        }
     }
 
     @Override

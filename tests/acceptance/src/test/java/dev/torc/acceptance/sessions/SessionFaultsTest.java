@@ -200,12 +200,14 @@ class SessionFaultsTest {
 
     @Nightly
     @Test
-    void anEndlessScriptEndsWithAFailover(@TempDir Path home) throws IOException {
+    void aReplacedPrimaryStopsItsScript(@TempDir Path home) throws IOException {
         try (SessionCluster cluster = new SessionCluster(home, 2_000, 5_000, "event-loops 1")) {
             Machine stuck = cluster.primary();
             RespConnection client = connect(stuck.port());
             assertThat(say(client, "SET k v; WAIT 1 0")).isEqualTo("+OK :1");
-            post(connect(stuck.port()), "SET unreplicated v; EVAL \"while true do end\" 0");
+            RespConnection author = connect(stuck.port());
+            // Together, the scripts keep the primary silent for longer than the managers wait.
+            post(author, "MULTI; EVAL \"while true do end\" 0; EVAL \"repeat until false\" 0; EXEC");
             await().ignoreExceptions().until(() -> !cluster.primary().equals(stuck));
             await().until(() -> say(client, "GET k").equals("$1 v"));
         }

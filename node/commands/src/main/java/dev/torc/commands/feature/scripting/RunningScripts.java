@@ -27,6 +27,14 @@ public final class RunningScripts implements AdmissionCheck {
     /** Time for replicas to reconnect after a stall. They pause for up to two seconds between attempts. */
     private static final long RECOVERY_NS = 3_000_000_000L;
 
+    /** A script that begins this soon after it has timed out is a retry, or was queued behind itself. */
+    private static final long RETRY_NS = 1_000_000_000;
+
+    /** The time limit of such a script. With the full limit, its clients could keep the server busy forever. */
+    private static final long RETRY_LIMIT_MS = 100;
+
+    private record Timeout(String script, long atNs) {}
+
     private final ServerState server;
     private final List<ScriptRun> loops = new CopyOnWriteArrayList<>();
 
@@ -37,6 +45,8 @@ public final class RunningScripts implements AdmissionCheck {
     private final AtomicInteger endings = new AtomicInteger();
 
     private volatile boolean mayDebug;
+    private volatile long timeLimitMs = Long.MAX_VALUE;
+    private volatile @Nullable Timeout lastTimeout;
 
     // Guarded by this object's monitor.
     private boolean isStalled;
@@ -77,6 +87,31 @@ public final class RunningScripts implements AdmissionCheck {
 
     public void mayDebug(boolean allowed) {
         mayDebug = allowed;
+    }
+
+    /** Sets the time after which a script or function that has not written is stopped. By default there is none. */
+    public void timeLimitMs(long limitMs) {
+        timeLimitMs = limitMs;
+    }
+
+    /** Returns the time limit of one run of a script, which its digest or function name identifies. */
+    long timeLimitMs(String script, long startNs) {
+        boolean isRetry = lastTimeout instanceof Timeout last
+                && Math.abs(startNs - last.atNs) < RETRY_NS
+                && last.script.equals(script);
+        return isRetry ? RETRY_LIMIT_MS : timeLimitMs;
+    }
+
+    /** Records that a script is stopped at its time limit, and returns its error. */
+    String timedOut(String script, long runsMs) {
+        lastTimeout = new Timeout(script, server.nanoTime());
+        if (runsMs < timeLimitMs) {
+            return "ERR Script stopped after " + runsMs
+                    + " ms without writing, because it has just timed out. Fix the script, or retry later.";
+        }
+        server.log().warn("Stopped script {} after {} ms, before it could cause a failover", script, runsMs);
+        return "ERR Script timed out after " + runsMs
+                + " ms without writing. Fix the script, or raise the cluster's node timeout.";
     }
 
     /** Whether the words of a SHUTDOWN ask not to save. Only such a SHUTDOWN ends a busy server. */

@@ -140,7 +140,7 @@ final class ScriptRun implements Budget {
     @Override
     public boolean wantsInterrupt() {
         long runsMs = runsMs();
-        return isToStop(runsMs) || becomesSlow(runsMs);
+        return isToStop(runsMs) || isOverdue(runsMs) || becomesSlow(runsMs);
     }
 
     @Override
@@ -148,6 +148,9 @@ final class ScriptRun implements Budget {
         long runsMs = runsMs();
         if (isToStop(runsMs)) {
             throw new ScriptStopped("ERR Script killed by user with SCRIPT KILL...");
+        }
+        if (isOverdue(runsMs)) {
+            throw new ScriptStopped(all.timedOut(name, runsMs));
         }
         ScriptKind kind = running;
         if (kind != null && becomesSlow(runsMs)) {
@@ -163,6 +166,10 @@ final class ScriptRun implements Budget {
 
     private boolean isToStop(long runsMs) {
         return !wrote && (killed || all.isEnding() && runsMs >= LAST_RUN_MS);
+    }
+
+    private boolean isOverdue(long runsMs) {
+        return !wrote && loading == null && runsMs >= all.timeLimitMs(name, startNs);
     }
 
     private boolean becomesSlow(long runsMs) {
