@@ -86,6 +86,11 @@ final class ScriptedCluster {
             socket.end();
         }
 
+        boolean isDisconnected() {
+            run();
+            return socket.isClosed();
+        }
+
         void say(String command) {
             socket.send(TestClient.encoded(command.split(" ", -1)));
         }
@@ -108,14 +113,14 @@ final class ScriptedCluster {
             return new String(socket.take(), ISO_8859_1).replace("\r\n", " ");
         }
 
-        /** Returns the first bytes that a client gets, as {@link #replies} does, and lets no more time pass. */
+        /** Returns the first whole lines that a client gets, as {@link #replies} does, and lets no more time pass. */
         String nextReplies() {
-            byte[] got = {};
-            for (int i = 0; i < STEPS && got.length == 0; i++) {
+            String got = "";
+            for (int i = 0; i < STEPS && !got.endsWith("\r\n"); i++) {
                 step();
-                got = socket.take();
+                got += new String(socket.take(), ISO_8859_1);
             }
-            return new String(got, ISO_8859_1).replace("\r\n", " ");
+            return got.replace("\r\n", " ");
         }
 
         /** Reads a node's commands, and answers greetings and PING. */

@@ -116,6 +116,7 @@ public final class Dispatcher {
         Client.ReplyMode mode = client.replyMode();
         if (mode != Client.ReplyMode.ON) {
             reply.output().suppress();
+            reply.takeMutedUncertainty(); // an output that has overflowed discards errors too
         }
         CommandHandler handler = spec == null ? null : registry.handler(spec);
         client.sent(spec);
@@ -194,6 +195,9 @@ public final class Dispatcher {
         } else if (HostedClient.isTemporary(refusal.error()) && hosted.retryLater()) {
             return false;
         } else {
+            if (reply.output().discarding() && HostedClient.isTemporary(refusal.error())) {
+                client.closeAfterReply(true); // a muted client would not learn that an outage has dropped its command
+            }
             replyWith(client, HostedSessions.reword(refusal, hosted, call.spec()));
         }
         return true;
@@ -286,6 +290,9 @@ public final class Dispatcher {
             client.replyMode(Client.ReplyMode.SKIP);
         } else if (now == Client.ReplyMode.SKIP && before == Client.ReplyMode.SKIP) {
             client.replyMode(Client.ReplyMode.ON);
+        }
+        if (before != Client.ReplyMode.ON && reply.takeMutedUncertainty()) {
+            client.closeAfterReply(true); // the only way to tell a muted client that its write may be lost
         }
         reply.output().resume();
     }

@@ -51,14 +51,15 @@ final class Batch {
      * clients have their turn.
      *
      * @param arrivedNs when the loop woke up for the read
+     * @param deferred null unless the client's unsafe replies are flagged one by one
      * @return how many have run
      */
-    int run(Client client, Requests requests, long nowMs, long arrivedNs) {
+    int run(Client client, Requests requests, long nowMs, long arrivedNs, @Nullable DeferredReplies deferred) {
         long startNs = server.nanoTime();
         stats.beginBatch(startNs - arrivedNs);
         readAhead(client.db(), requests);
         running = client;
-        int ran = runEach(client, requests, nowMs);
+        int ran = runEach(client, requests, nowMs, deferred);
         running = null;
         long endNs = server.nanoTime();
         stats.endBatch(endNs - startNs);
@@ -90,7 +91,7 @@ final class Batch {
         ahead.run();
     }
 
-    private int runEach(Client client, Requests requests, long nowMs) {
+    private int runEach(Client client, Requests requests, long nowMs, @Nullable DeferredReplies deferred) {
         int n = requests.commands();
         int ran = 0;
         Output output = call.reply().output();
@@ -103,7 +104,11 @@ final class Batch {
                 && output.pendingBytes() < enough) {
             point(requests, ran);
             ahead.hint(keyNumbers[ran], call.key());
+            long mark = deferred == null ? 0 : output.mark();
             dispatcher.runInBatch(client, specs[ran], hashes[ran], requests.bytes(ran), nowMs);
+            if (deferred != null) {
+                deferred.commandEnded(mark, Long.MIN_VALUE);
+            }
             if (!pushes.isEmpty()) {
                 writePushes(client);
             }

@@ -33,7 +33,12 @@ public final class HeldReplies {
         /** It acknowledges a write that must also survive a failover. */
         SUCCESSORS,
         /** It only shows another's write, so it may go even when this primary can acknowledge none. */
-        COMMIT
+        COMMIT;
+
+        /** Returns the need that includes both. */
+        Need and(Need other) {
+            return this == COMMIT || other != COMMIT && other.compareTo(this) > 0 ? other : this;
+        }
     }
 
     private static final Need[] NEEDS = Need.values();

@@ -84,7 +84,7 @@ final class PortReader implements LocalReader, Connection {
         output.attach(context.replyBuffer.address(), context.replyCapacity);
         context.reply.begin(output, client.protocol());
         long mark = output.mark();
-        int ran = context.batch.run(client, context.requests, context.nowMs(), context.loop.turnStartNs());
+        int ran = context.batch.run(client, context.requests, context.nowMs(), context.loop.turnStartNs(), null);
         Outcome outcome = leased.takePortOutcome();
         if (outcome == Outcome.SERVED && (ran == 0 || !isOrdinaryReply(output))) {
             outcome = Outcome.UNSUPPORTED;

@@ -1,5 +1,6 @@
 package dev.torc.server.session;
 
+import dev.torc.protocol.reply.Deferral;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 final class ReplyHolds {
     private static final int TURNS_MAX = 256;
 
+    /** Turns with {@link DeferredReplies} keep no output, and a limit would delay all clients of a proxy. */
+    private static final int DEFERRED_TURNS_MAX = 1 << 14;
+
+    private static final byte[] CONFIRMED = {Deferral.CONFIRMED};
+    private static final byte[] UNCERTAIN = {Deferral.UNCERTAIN};
+
     /** Holds back the output from a turn's first reply on. */
     final class Hold {
         private long outputOffset;
@@ -21,6 +28,11 @@ final class ReplyHolds {
         private long answersBefore;
 
         private boolean isReleased;
+
+        /** How many replies of this turn were sent ahead of their verdict; 0 if the output is held. */
+        private int deferred;
+
+        private byte[] verdict = CONFIRMED;
 
         /** Returns the journal position that must be safe. */
         long position() {
@@ -35,8 +47,11 @@ final class ReplyHolds {
             isReleased = true;
             while (holds.peek() instanceof Hold first && first.isReleased) {
                 spare = holds.remove();
+                for (int i = 0; i < first.deferred; i++) {
+                    session.output.write(first.verdict, 0, 1);
+                }
             }
-            session.holdsChanged(!holds.isEmpty());
+            session.holdsChanged(deferred == 0 && !holds.isEmpty());
         }
 
         /** Closes the connection, because it is unknown whether the changes will reach the disk. */
@@ -46,9 +61,12 @@ final class ReplyHolds {
             session.holdsChanged(false);
         }
 
-        /** Replaces the replies of this turn and of all later ones by an error. */
+        /** Replaces the replies of this turn and of all later ones by an error. Deferred replies fail alone. */
         void endUncertain() {
-            if (holds.contains(this)) {
+            if (deferred > 0) {
+                verdict = UNCERTAIN;
+                release();
+            } else if (holds.contains(this)) {
                 Hold dropped;
                 do {
                     dropped = holds.removeLast();
@@ -79,6 +97,18 @@ final class ReplyHolds {
         hold.isReleased = false;
         holds.add(hold);
         return hold;
+    }
+
+    /** Adds a turn that has flagged some replies. A session's holds are either all deferred, or none is. */
+    Hold addDeferred(int replies, long position, long nowNs) {
+        Hold hold = add(0, 0, position, nowNs);
+        hold.deferred = replies;
+        hold.verdict = CONFIRMED;
+        return hold;
+    }
+
+    boolean hasRoomForDeferred() {
+        return holds.size() < DEFERRED_TURNS_MAX;
     }
 
     boolean hasRoom() {

@@ -81,6 +81,15 @@ class Session implements ConnectionHandler, ClientConnection {
 
     private boolean held;
 
+    /** Null unless the client shares this connection, and has asked for {@link DeferredReplies}. */
+    private @Nullable DeferredReplies deferred;
+
+    /** The log's reply position before the commands that {@link #takeNeed} looks at next. */
+    private long positionBefore;
+
+    /** The journal position that belongs to the last result of {@link #takeNeed}. */
+    long neededPosition;
+
     /** How many events the output waits for: that the primary has counted misses, or has committed changes. */
     private int outputHolds;
 
@@ -246,15 +255,22 @@ class Session implements ConnectionHandler, ClientConnection {
 
     /** Runs complete requests within the turn's budget. Returns the bytes that are done with. */
     private int run(long address, int length) {
-        long before = context.log.beginTurn();
+        if (deferred == null && client.acceptsDeferredReplies() && !held) {
+            deferred = new DeferredReplies(this);
+        }
+        positionBefore = context.log.beginTurn();
         long answersBefore = client.commands();
         long elsewhere = goOn();
+        if (deferred != null) {
+            deferred.commandEnded(turnOffset, elsewhere);
+        }
         int done = execute(address, length);
-        long after = Math.max(context.log.replyPosition(), elsewhere);
         moreToRun |= client.isStopped();
-        // A blocked command may have been served in an earlier turn of this same loop.
-        boolean wroteUnsafe = (after > before || elsewhere > Long.MIN_VALUE) && !context.log.mayTellOf(after);
-        holdReplies(wroteUnsafe ? after : Long.MIN_VALUE, answersBefore);
+        if (deferred != null) {
+            deferred.turnEnded();
+        } else if (takeNeed(elsewhere) instanceof Need need) {
+            holdReplies(need, answersBefore);
+        }
         if (context.misses.any()) {
             holdOutputUntil(context.misses.tellPrimary());
         }
@@ -266,12 +282,17 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     /**
-     * Holds this turn's replies until the changes that they acknowledge or show are safe.
+     * Returns what the replies since the last call must wait for, so that the changes that they acknowledge or show are
+     * safe, and sets {@link #neededPosition}. Returns null if they may go.
      *
-     * @param gated where its own changes end, if the disk or the gate delays them; otherwise {@link Long#MIN_VALUE}
+     * @param elsewhere where the changes of a blocked command end that was served in an earlier turn, possibly of this
+     *     same loop; otherwise {@link Long#MIN_VALUE}
      */
-    private void holdReplies(long gated, long answersBefore) {
+    @Nullable Need takeNeed(long elsewhere) {
         LoopLog log = context.log;
+        long after = Math.max(log.replyPosition(), elsewhere);
+        boolean wroteUnsafe = (after > positionBefore || elsewhere > Long.MIN_VALUE) && !log.mayTellOf(after);
+        long gated = wroteUnsafe ? after : Long.MIN_VALUE;
         TurnWrites writes = context.writes;
         if (writes.areAnnounced()) {
             log.wroteAfterAll();
@@ -282,23 +303,26 @@ class Session implements ConnectionHandler, ClientConnection {
                 : promised > Long.MIN_VALUE && writes.confirmsAllButFills() ? promised : Long.MIN_VALUE;
         long unconfirmed = context.held.ifUnconfirmed(confirmed);
         long unwritten = promised > Long.MIN_VALUE && !log.isWritten(promised) ? promised : Long.MIN_VALUE;
-        long until = Math.max(Math.max(log.takeUnsafeSeen(), gated), Math.max(unconfirmed, unwritten));
+        neededPosition = Math.max(Math.max(log.takeUnsafeSeen(), gated), Math.max(unconfirmed, unwritten));
+        positionBefore = log.beginTurn();
         // Any command may evict. A replica that was held for that would wait for its own acknowledgement, and a
         // session link must have its reply when this turn ends.
-        if (until == Long.MIN_VALUE || broken || client.replica() || isSuperseded) {
-            return;
+        if (neededPosition == Long.MIN_VALUE || broken || client.replica() || isSuperseded) {
+            return null;
         }
-        Need need;
         if (unconfirmed > Long.MIN_VALUE) {
-            need = Need.SUCCESSORS;
-        } else if (unwritten > Long.MIN_VALUE) {
-            need = Need.JOURNAL;
-        } else {
-            need = gated == Long.MIN_VALUE && log.hasReadLeases() ? Need.COMMIT : Need.GATE;
+            return Need.SUCCESSORS;
         }
+        if (unwritten > Long.MIN_VALUE) {
+            return Need.JOURNAL;
+        }
+        return gated == Long.MIN_VALUE && log.hasReadLeases() ? Need.COMMIT : Need.GATE;
+    }
+
+    private void holdReplies(Need need, long answersBefore) {
         holds = holds == null ? new ReplyHolds(this) : holds;
         long nowNs = context.server.nanoTime(); // the turn may have begun before a long script
-        ReplyHolds.Hold hold = holds.add(turnOffset, answersBefore, until, nowNs);
+        ReplyHolds.Hold hold = holds.add(turnOffset, answersBefore, neededPosition, nowNs);
         held = true;
         context.held.add(hold, need);
     }
@@ -325,7 +349,10 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     private boolean mayExecute() {
-        return outputHolds == 0 && !pushes.holdsReplies() && (!held || mayRunAhead());
+        return outputHolds == 0
+                && !pushes.holdsReplies()
+                && (!held || mayRunAhead())
+                && (deferred == null || deferred.hasRoom());
     }
 
     private boolean mayRunAhead() {
@@ -402,7 +429,7 @@ class Session implements ConnectionHandler, ClientConnection {
             if (isOnProbation && n > 0 && !passesProbation(context.batch.firstCommand(requests))) {
                 return length;
             }
-            int executed = n == 0 ? 0 : context.batch.run(client, requests, nowMs, arrivedNs);
+            int executed = n == 0 ? 0 : context.batch.run(client, requests, nowMs, arrivedNs, deferred);
             outputLimit.check();
             if (broken) {
                 return length;

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * have everything that the node had written by then. After a planned failover it goes to the successor, which has
  * inherited the {@link Term}. If the writes may be lost, WAIT returns an error. Without a proxy, the client would see a
  * lost connection.
+ *
+ * <p>The node checks WAIT for a client with a session of its own. Its writes are recorded here too, because the session
+ * ends when the cluster gets a second shard.
  */
 final class AcknowledgedWrites {
     static final String UNCERTAIN =
@@ -33,6 +36,7 @@ final class AcknowledgedWrites {
 
     private final Set<Term> terms = new LinkedHashSet<>(4);
     private @Nullable Term latest;
+    private boolean predatesSession;
 
     AcknowledgedWrites(ClientLoop loop, Client client) {
         this.loop = loop;
@@ -41,7 +45,35 @@ final class AcknowledgedWrites {
 
     /** Records that a node has answered a command that may write. */
     void acknowledged(NodeLink by) {
-        Term term = by.term();
+        acknowledged(by.term());
+    }
+
+    /** Notes that the client gets a new session, which knows nothing of its writes so far. */
+    void sessionBegins() {
+        predatesSession = !terms.isEmpty();
+    }
+
+    /** Whether the proxy must run WAIT, because some writes are older than the client's session. */
+    boolean predatesSession() {
+        return predatesSession;
+    }
+
+    /**
+     * Records the last write of the client's session. A node reports a new one only if it has the session's earlier
+     * writes.
+     *
+     * @param term null if the node has told the client that its writes are lost
+     */
+    void acknowledgedInSession(@Nullable Term term) {
+        if (term != latest && !predatesSession) {
+            clear();
+        }
+        if (term != null) {
+            acknowledged(term);
+        }
+    }
+
+    private void acknowledged(Term term) {
         if (term != latest && !terms.contains(term)) {
             compact();
             terms.add(term);
@@ -52,7 +84,7 @@ final class AcknowledgedWrites {
     /** Replaces each term by its heir. One lost term stands for all. */
     private void compact() {
         List<Term> heirs = terms.stream().map(Term::latest).toList();
-        forget();
+        clear();
         heirs.stream().filter(Term::isLost).findAny().ifPresent(terms::add);
         heirs.stream().filter(term -> !term.isLost()).forEach(terms::add);
     }
@@ -70,6 +102,9 @@ final class AcknowledgedWrites {
         compact();
         if (terms.stream().anyMatch(Term::isLost)) {
             forget();
+            if (client.isMuted()) {
+                client.closeAfterReplies(Client.MUTED_FAILURE);
+            }
             return client.refuse(UNCERTAIN);
         }
         List<Term> asked = terms.isEmpty()
@@ -95,6 +130,11 @@ final class AcknowledgedWrites {
 
     /** Called when the client is told that its writes may be lost. */
     void forget() {
+        predatesSession = false;
+        clear();
+    }
+
+    private void clear() {
         terms.clear();
         latest = null;
     }

@@ -47,6 +47,8 @@ class Client implements ConnectionHandler {
     /** Unfinished requests of up to so many bytes do not count in the {@link Budgets}, so most take no lock. */
     private static final int UNCOUNTED_BYTES = 4 << 10;
 
+    static final String MUTED_FAILURE = "a write may be lost, and the client has turned off the reply that says so";
+
     private final ClientLoop loop;
     private final Connection connection;
     private final long id;
@@ -292,7 +294,7 @@ class Client implements ConnectionHandler {
 
     final boolean isHeldUp() {
         waitsForAll &= !queue.isEmpty();
-        return waitsForAll || waitsForNode || throttled || queue.size() >= window();
+        return waitsForAll || waitsForNode || throttled || queue.size() >= window() || queue.hasDeferredTooMuch();
     }
 
     /**

@@ -99,6 +99,9 @@ final class ClientRequest extends Request {
     /** Whether the request needs a connection of its own, because it may block or is a search. */
     boolean alone;
 
+    /** Whether the request stalls its connection until other nodes have confirmed it, as INVALIDATE does. */
+    boolean awaitsCluster;
+
     /** Whether the request is a command of search, which takes one of the {@link SearchTurns}. */
     boolean isSearch;
 
@@ -173,6 +176,11 @@ final class ClientRequest extends Request {
         } else if (warmsUp && Memory.getByte(address) == ':') {
             timeToLiveMs = Resp.number(address);
         }
+    }
+
+    @Override
+    protected void deferralChanged(long bytes) {
+        queue.deferralChanged(bytes);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.UserCheck;
@@ -59,6 +60,10 @@ final class Dispatcher {
     private final ClientLoop loop;
     private final CommandTable<Boolean> commands;
     private final Route[] routes;
+
+    /** By command index, whether a node executes nothing else on the connection until other nodes have confirmed. */
+    private final boolean[] awaitsCluster;
+
     private final CommandWords words;
     private final UserCheck rights = new UserCheck();
     private final KeyGroups keys = new KeyGroups();
@@ -66,6 +71,7 @@ final class Dispatcher {
     private final LocalCommands local;
     private final Splitter splitter;
     private final KeyScans scans;
+    private boolean isSendingApart;
 
     Dispatcher(ClientLoop loop) {
         this.loop = loop;
@@ -74,8 +80,19 @@ final class Dispatcher {
         this.encoder = new Encoder(loop.memory().pool());
         this.local = new LocalCommands(loop);
         this.routes = Route.of(commands, LocalCommands.NAMES);
+        this.awaitsCluster = new boolean[routes.length];
+        for (CommandSpec spec : commands.all()) {
+            awaitsCluster[spec.index()] = awaitsCluster(spec);
+            spec.subcommands().forEach(sub -> awaitsCluster[sub.index()] = awaitsCluster(sub));
+        }
         this.splitter = new Splitter(loop, this);
         this.scans = new KeyScans(loop);
+    }
+
+    private static boolean awaitsCluster(CommandSpec spec) {
+        return Merges.isPassedOn(spec)
+                || spec.isWrite() && spec.has(Trait.WAITS_FOR_THREADS)
+                || Set.of("acl|setuser", "acl|deluser", "config|set").contains(spec.fullName());
     }
 
     /**
@@ -153,16 +170,34 @@ final class Dispatcher {
         }
         if (client.transaction().isOpen() && !Transaction.controls(spec)) {
             client.transaction().add(spec, route, words, keys.of(spec, words, client));
+            client.transaction().awaitsCluster |= awaitsCluster[spec.index()];
             return true;
         }
         if (client.subscriptions().takes(spec, route)) {
             return client.subscriptions().dispatch(spec, words, encoder);
         }
-        boolean taken = dispatch(client, spec, route);
+        boolean isApart = awaitsCluster[spec.index()] || client.transaction().awaitsCluster;
+        boolean taken = isApart && loop.placement().isCluster()
+                ? dispatchApart(client, spec, route)
+                : dispatch(client, spec, route);
         if (taken && !words.is(0, "client")) {
             client.tracking().taken();
         }
         return taken;
+    }
+
+    /** Sends a command on connections that reads do not use. The client's other commands must not overlap with it. */
+    private boolean dispatchApart(Client client, CommandSpec spec, Route route) {
+        if (client.mustWaitForAll()) {
+            return false;
+        }
+        isSendingApart = true;
+        try {
+            return dispatch(client, spec, route);
+        } finally {
+            isSendingApart = false;
+            client.waitForAll();
+        }
     }
 
     private boolean needsShardCheck(CommandSpec spec, Route route) {
@@ -437,6 +472,7 @@ final class Dispatcher {
     }
 
     private void begin(Client client, ClientRequest request, long address, int length) {
+        request.awaitsCluster = isSendingApart;
         client.queue().add(request);
         String problem = trySend(client, request, address, length);
         if (problem != null) {
@@ -530,6 +566,9 @@ final class Dispatcher {
         int kind = request.isControl ? LinkKind.of(false, false, 0) : client.linkKind(reader != null);
         if (request.reads != null) {
             kind = LinkKind.reading(kind, request.reads);
+        }
+        if (request.awaitsCluster && !request.alone) {
+            kind = LinkKind.awaitingCluster(kind);
         }
         NodeLink link = request.own;
         if (link == null) {

@@ -4,6 +4,7 @@ import dev.torc.commands.feature.hosting.Replay;
 import dev.torc.proxy.link.PendingRequests;
 import dev.torc.proxy.link.SessionReplay;
 import dev.torc.proxy.link.SessionUser;
+import dev.torc.proxy.link.Term;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.server.hosting.Modes;
 import dev.torc.server.hosting.Resumption;
@@ -51,6 +52,9 @@ final class MovingSession implements SessionUser {
 
         @Nullable SessionReplay replay;
 
+        /** The term of the writes that the node acknowledges in this session. */
+        Term term;
+
         long answered;
         int modes;
         boolean isRecalled;
@@ -61,7 +65,8 @@ final class MovingSession implements SessionUser {
         /** When the node counts as lost, if it is recalled. */
         long deadlineNs;
 
-        Stay(NodeAddress node, SessionHost host, LongConsumer answers) {
+        Stay(NodeAddress node, SessionHost host, LongConsumer answers, Term term) {
+            this.term = term;
             this.node = node;
             this.host = host;
             this.answers = answers;
@@ -184,7 +189,8 @@ final class MovingSession implements SessionUser {
         if (node == null) {
             shareConnections();
         } else if (routes.open(node, client.connection(), client.opening(id), this) instanceof SessionHost host) {
-            stay = new Stay(node, host, routes.links.answersOf(node));
+            stay = new Stay(
+                    node, host, routes.links.answersOf(node), loop.links().term(node));
             stay.replay =
                     replay.length == 0 ? null : new SessionReplay(loop.memory().pool(), replay);
             state = State.REPLAYING;
@@ -291,9 +297,20 @@ final class MovingSession implements SessionUser {
             client.countAnswer(ns);
         }
         modes = newModes;
-        writeEpoch = epoch;
-        writePosition = position;
+        if (epoch != writeEpoch || position != writePosition) {
+            writeEpoch = epoch;
+            writePosition = position;
+            client.writes().acknowledgedInSession(position == 0 ? null : termOf(at));
+        }
         client.sessionAdvanced();
+    }
+
+    /** A term also ends when another connection to its node breaks, although the node remains the primary. */
+    private Term termOf(Stay at) {
+        if (at.term.isLost() && routes.isHome(at.node)) {
+            at.term = loop.links().term(at.node);
+        }
+        return at.term;
     }
 
     @Override
@@ -352,6 +369,7 @@ final class MovingSession implements SessionUser {
         Stay at = heard(stay);
         boolean wasAttached = state == State.ATTACHED;
         routes.links.countLost(at.node, pending.count());
+        at.term.connectionBroke();
         routes.vacated(at.node);
         detach(at, true);
         if (at.isMidReply || wasAttached && is(Modes.IRRECOVERABLE)) {

@@ -46,6 +46,9 @@ final class RequestQueue {
     /** Size of waiting replies in bytes that a client may always have, however scarce memory is. */
     private static final long KEPT_LEAST = 64 << 10;
 
+    /** Bytes of requests and replies that await a node's confirmation, from which the next requests wait. */
+    private static final long DEFERRED_MAX = 4 << 20;
+
     private final ClientLoop loop;
     private final Client client;
     private final Bytes output;
@@ -86,6 +89,8 @@ final class RequestQueue {
 
     /** Memory of partial replies that wait for a command's other parts. */
     private long gatheredBytes;
+
+    private long deferredBytes;
 
     /** Number of unanswered requests that may write. */
     private int writes;
@@ -144,6 +149,15 @@ final class RequestQueue {
     /** Whether a request is a whole command, and all that the client has sent since its last reply. */
     boolean hasComeAlone(ClientRequest request) {
         return request.isFirst && size == 1 && client.hasOneCommand();
+    }
+
+    void deferralChanged(long bytes) {
+        deferredBytes += bytes;
+    }
+
+    /** Whether so much awaits a node's confirmation that the client must pause. */
+    boolean hasDeferredTooMuch() {
+        return deferredBytes > DEFERRED_MAX;
     }
 
     int expectedReply() {
@@ -363,6 +377,9 @@ final class RequestQueue {
         if (request.warmsUp && groupsHold()) {
             loop.warmUp().keep(client, request, address, length);
         }
+        if (isError && isUncertain(address, length)) {
+            disconnectIfMuted(request);
+        }
         NodeLink by = request.answeredBy();
         if (!request.readOnly && by != null) {
             client.writes().acknowledged(by);
@@ -444,6 +461,19 @@ final class RequestQueue {
         request.release();
     }
 
+    private static boolean isUncertain(long error, int length) {
+        String start = Memory.toLatin1(error, Math.min(length, "-UNCERTAIN ".length()));
+        return start.equals("-UNCERTAIN ") || start.startsWith("-PARTIAL ");
+    }
+
+    /** Closes the connection of a client that would not hear that its write is or may be lost. */
+    private void disconnectIfMuted(ClientRequest request) {
+        boolean isMuted = request.muted || request.merge != null && request.merge.isSilent();
+        if (isMuted && !request.readOnly && !client.isEnding()) {
+            client.closeAfterReplies(Client.MUTED_FAILURE);
+        }
+    }
+
     private static boolean isNull(long address, int length) {
         int type = Memory.getByte(address);
         return type == '_' || type == '$' && length == 5;
@@ -518,6 +548,7 @@ final class RequestQueue {
 
     /** Ends a request with an error. */
     private void finish(ClientRequest request, String error) {
+        disconnectIfMuted(request);
         finish(request, Answer.error(error));
     }
 

@@ -79,6 +79,9 @@ final class SessionClient extends Client implements SessionCarrier {
         if (session == null && !hasLostWatch && !mayBeginSession()) {
             return super.route(command, input);
         }
+        if (session == null) {
+            writes().sessionBegins();
+        }
         CommandWords words = routes.words;
         words.turnTo(command, input);
         CommandSpec spec = loop().proxy().commands().resolve(words);
@@ -185,6 +188,7 @@ final class SessionClient extends Client implements SessionCarrier {
     private boolean isForProxy(CommandWords words, String name) {
         return switch (name) {
             case "client|pause", "client|unpause" -> state().login().isApplication();
+            case "wait", "waitaof" -> writes().predatesSession();
             case "role" -> loop().proxy().masterOf(connection()) != null;
             case "info" ->
                 loop().proxy().masterOf(connection()) != null

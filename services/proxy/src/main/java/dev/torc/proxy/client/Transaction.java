@@ -55,6 +55,10 @@ final class Transaction {
     private boolean hasSeveralGroups;
     private boolean hasCommandWithoutKeys;
     private boolean writesToAllShards;
+
+    /** Whether a queued command waits for other nodes, such as INVALIDATE. */
+    boolean awaitsCluster;
+
     private boolean refused;
     private boolean readOnly;
     private boolean demandsFreshness;
@@ -343,6 +347,7 @@ final class Transaction {
         hasSeveralGroups = false;
         hasCommandWithoutKeys = false;
         writesToAllShards = false;
+        awaitsCluster = false;
         parts.clear();
         written = WrittenKeys.NONE;
         group = ClientRequest.ANY_GROUP;

@@ -2,18 +2,21 @@ package dev.torc.proxy.link;
 
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.protocol.reply.Deferral;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The properties that all clients of a shared connection must have in common, since a node keeps them for the whole
  * connection. A kind is a small number: the lowest bit is the protocol, the next whether replicas are read, the next
  * whether the clients fetch large values, the next whether the node speaks memcached's protocol, the next whether
- * deletes wait for replicas. Three bits for the {@link ProxyReads} follow. The database is above.
+ * deletes wait for replicas. Three bits for the {@link ProxyReads} follow, and one for requests that wait for other
+ * nodes. The database is above.
  */
 public final class LinkKind {
     /** Most databases that clients can use, however many the nodes have. */
@@ -26,7 +29,8 @@ public final class LinkKind {
     private static final int CONFIRMED_DELETES = 16;
     private static final int READS_SHIFT = 5;
     private static final int READS = 7 << READS_SHIFT;
-    private static final int DATABASE_SHIFT = 8;
+    private static final int AWAITS_CLUSTER = 1 << 8;
+    private static final int DATABASE_SHIFT = 9;
 
     private static final int RESP3 = 1;
     private static final int REPLICA = 2;
@@ -37,13 +41,35 @@ public final class LinkKind {
     static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
 
     /** The commands that tell a node of a connection's reads, by their ordinal. Nodes without a shield may refuse. */
-    private static final List<byte[]> READS_CAPAS = Arrays.stream(ProxyReads.values())
-            .map(reads -> reads == ProxyReads.WATCHED
-                    ? command("CLIENT", "CAPA", ProxyReads.EXACT.capability(), reads.capability())
-                    : command("CLIENT", "CAPA", reads.capability()))
-            .toList();
+    private static final List<byte[]> READS_CAPAS = readsCapas(List.of());
+
+    private static final List<byte[]> SHARED_READS_CAPAS = readsCapas(List.of(Deferral.CAPABILITY));
+
+    /** Who uses a connection. */
+    enum Use {
+        /** Many clients, so that no reply may wait behind another. */
+        SHARED,
+        /** One client. */
+        OWN,
+        /** One client whose requests may block, so that CLIENT UNBLOCK needs the connection's ID. */
+        BLOCKING
+    }
 
     private LinkKind() {}
+
+    private static List<byte[]> readsCapas(List<String> others) {
+        List<byte[]> commands = new ArrayList<>();
+        for (ProxyReads reads : ProxyReads.values()) {
+            List<String> words = new ArrayList<>(List.of("CLIENT", "CAPA"));
+            words.addAll(others);
+            if (reads == ProxyReads.WATCHED) {
+                words.add(ProxyReads.EXACT.capability());
+            }
+            words.add(reads.capability());
+            commands.add(encode(words, StandardCharsets.UTF_8));
+        }
+        return List.copyOf(commands);
+    }
 
     public static int of(boolean resp3, boolean fromReplica, int database) {
         return (resp3 ? RESP3 : 0) | (fromReplica ? REPLICA : 0) | database << DATABASE_SHIFT;
@@ -55,6 +81,11 @@ public final class LinkKind {
      */
     public static int bulk(int kind) {
         return kind | BULK;
+    }
+
+    /** Returns the kind for commands that stall their connection until other nodes have confirmed them. */
+    public static int awaitingCluster(int kind) {
+        return kind | AWAITS_CLUSTER;
     }
 
     /** Returns the kind for clients whose deletes wait for replicas. */
@@ -70,7 +101,8 @@ public final class LinkKind {
 
     /** Whether a command of the greeting tells a node of the connection's reads. */
     static boolean tellsReads(byte[] command) {
-        return READS_CAPAS.stream().anyMatch(capa -> Arrays.equals(capa, command));
+        return Stream.concat(READS_CAPAS.stream(), SHARED_READS_CAPAS.stream())
+                .anyMatch(capa -> Arrays.equals(capa, command));
     }
 
     static boolean isForPrimary(int kind) {
@@ -85,10 +117,8 @@ public final class LinkKind {
      * Returns the commands that open a connection of this kind.
      *
      * @param as the user that the connection is for; null for the one that the settings name
-     * @param mayBlock whether requests may block, so that CLIENT UNBLOCK needs the connection's id
      */
-    static List<byte[]> greeting(
-            int kind, LinkSettings settings, MemberLogin member, @Nullable String as, boolean mayBlock) {
+    static List<byte[]> greeting(int kind, LinkSettings settings, MemberLogin member, @Nullable String as, Use use) {
         String password = settings.password();
         String user = settings.user() == null ? "default" : settings.user();
         if (isMemcached(kind)) {
@@ -122,7 +152,8 @@ public final class LinkKind {
         if ((kind & CONFIRMED_DELETES) != 0) {
             greeting.add(CLIENT_CAPA);
         }
-        greeting.add(mayBlock ? CLIENT_ID : READS_CAPAS.get((kind & READS) >> READS_SHIFT));
+        List<byte[]> capas = use == Use.SHARED ? SHARED_READS_CAPAS : READS_CAPAS;
+        greeting.add(use == Use.BLOCKING ? CLIENT_ID : capas.get((kind & READS) >> READS_SHIFT));
         if (as != null) {
             greeting.add(encode(List.of("TORC", "AS", as), StandardCharsets.ISO_8859_1));
         }

@@ -122,7 +122,7 @@ public final class LinkTable {
             return null;
         }
         if (link == null) {
-            link = open(node, kind);
+            link = open(node, kind, LinkKind.Use.SHARED);
             ofNode[kind] = link;
         }
         return link;
@@ -130,17 +130,17 @@ public final class LinkTable {
 
     /** Opens a connection for one client, who must close it. Returns null if that is not possible now. */
     public @Nullable NodeLink open(NodeAddress node, int kind) {
-        return open(node, kind, false);
+        return open(node, kind, LinkKind.Use.OWN);
     }
 
-    private @Nullable NodeLink open(NodeAddress node, int kind, boolean mayBlock) {
+    private @Nullable NodeLink open(NodeAddress node, int kind, LinkKind.Use use) {
         node.refresh();
         InetSocketAddress address = node.resolved();
         if (address == null) {
             return null;
         }
         NodeLink link = new NodeLink(this, node, kind, nowNs());
-        if (!link.greet(settings, user, mayBlock)) {
+        if (!link.greet(settings, user, use)) {
             return null;
         }
         all.add(link);
@@ -186,7 +186,7 @@ public final class LinkTable {
                 return candidate.link;
             }
         }
-        return open(node, kind, true);
+        return open(node, kind, LinkKind.Use.BLOCKING);
     }
 
     /** Takes back a connection without unanswered requests and without watched keys. */

@@ -7,6 +7,7 @@ import dev.torc.protocol.client.MemcachedScanner;
 import dev.torc.protocol.client.ReplyEnds;
 import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.protocol.reply.Bytes;
+import dev.torc.protocol.reply.Deferral;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.transport.Connection;
@@ -35,6 +36,11 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Longest reply in bytes, so that an offset within it fits an int. */
     private static final int REPLY_MAX = 1 << 30;
+
+    /** Silence after which a node that owes only verdicts is pinged, to tell a stalled replica from a lost node. */
+    private static final long VERDICT_PING_NS = 250_000_000;
+
+    private static final String NO_REPLY_MEMORY = "there is no memory for its replies (network-memory)";
 
     /** Gets the messages that a node sends without a request. */
     @FunctionalInterface
@@ -66,6 +72,7 @@ public final class NodeLink implements ConnectionHandler {
     private final RequestLog log;
     private final ReplyEnds scanner;
     private final Bytes input;
+    private final DeferredRequests deferred;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private State state = State.OPENING;
     private @Nullable Connection connection;
@@ -75,6 +82,7 @@ public final class NodeLink implements ConnectionHandler {
     private boolean watchful;
     private boolean isBusyProbe;
     private boolean reusable = true;
+    private boolean acceptsDeferral;
 
     /** The node's reply to CLIENT ID, without its line end; null if there is none yet. */
     private @Nullable String idReply;
@@ -108,6 +116,7 @@ public final class NodeLink implements ConnectionHandler {
         this.memory = table.memory();
         this.log = new RequestLog(memory.pool());
         this.input = new Bytes(memory.pool());
+        this.deferred = new DeferredRequests(memory.pool());
         this.aliveNs = nowNs;
     }
 
@@ -129,9 +138,10 @@ public final class NodeLink implements ConnectionHandler {
     }
 
     /** Sends the greeting. Returns false if there is no memory for it. */
-    boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
+    boolean greet(LinkSettings settings, @Nullable String as, LinkKind.Use use) {
+        acceptsDeferral = use == LinkKind.Use.SHARED && !LinkKind.isMemcached(kind);
         login = new MemberLogin(settings, as == null);
-        List<byte[]> greeting = LinkKind.greeting(kind, settings, login, as, mayBlock);
+        List<byte[]> greeting = LinkKind.greeting(kind, settings, login, as, use);
         greetingLeft = greeting.stream().mapToInt(command -> command.length).sum();
         return setUp(greeting, () -> {});
     }
@@ -326,6 +336,8 @@ public final class NodeLink implements ConnectionHandler {
             return false;
         }
         request.repliesBefore = repliesBefore;
+        request.verdictsDue = 0;
+        request.isUnconfirmed = false;
         request.next = null;
         Request before = last;
         last = request;
@@ -406,7 +418,7 @@ public final class NodeLink implements ConnectionHandler {
         }
         int wanted = Math.clamp(scanner.missing(), 1024, Math.max(1024, input.length()));
         if (input.roomLength() == 0 && !input.reserve(wanted)) {
-            close("there is no memory for its replies (network-memory)");
+            close(NO_REPLY_MEMORY);
             input.release();
             return LoopMemory.READ_BYTES; // the bytes read here are thrown away
         }
@@ -423,7 +435,7 @@ public final class NodeLink implements ConnectionHandler {
             if (input.isEmpty()) {
                 int done = deliver(memory.readAddress(), 0, bytes);
                 if (done < bytes && !input.append(memory.readAddress() + done, bytes - done)) {
-                    close("there is no memory for its replies (network-memory)");
+                    close(NO_REPLY_MEMORY);
                 }
             } else {
                 input.added(bytes);
@@ -446,6 +458,10 @@ public final class NodeLink implements ConnectionHandler {
         int done = 0;
         int at = scanned;
         while (at < length && state != State.CLOSED) {
+            if (at == done && acceptsDeferral && takeDeferral(address + at)) {
+                done = ++at;
+                continue;
+            }
             at += scanner.scan(address + at, length - at);
             if (scanner.isComplete()) {
                 deliverOne(address + done, at - done);
@@ -455,6 +471,34 @@ public final class NodeLink implements ConnectionHandler {
             }
         }
         return done;
+    }
+
+    /** Looks at the byte with which a reply may begin. Removes a flag, and returns true if the byte is a verdict. */
+    private boolean takeDeferral(long address) throws MalformedReplyException {
+        int type = Memory.getByte(address);
+        if (type == Deferral.CONFIRMED || type == Deferral.UNCERTAIN) {
+            takeVerdict(type == Deferral.CONFIRMED);
+            return true;
+        }
+        if ((type & Deferral.FLAG) != 0 && first != null) {
+            Memory.putByte(address, type & ~Deferral.FLAG);
+            first.verdictsDue++;
+        }
+        return false;
+    }
+
+    private void takeVerdict(boolean isConfirmed) throws MalformedReplyException {
+        Request waiting = deferred.first();
+        Request request = waiting == null ? first : waiting; // a request with several commands may lack replies
+        if (request == null || request.verdictsDue == 0) {
+            throw new MalformedReplyException("a verdict without a deferred reply");
+        }
+        request.isUnconfirmed |= !isConfirmed;
+        if (--request.verdictsDue == 0 && waiting != null) {
+            int length = request.deferredLength;
+            complete(deferred.removeFirst(), deferred.firstReply(), length);
+            deferred.dropReply(length);
+        }
     }
 
     private void deliverOne(long address, int length) throws MalformedReplyException {
@@ -469,10 +513,22 @@ public final class NodeLink implements ConnectionHandler {
         } else if (request.repliesBefore > 0) {
             request.repliesBefore--;
             request.passed(address, length);
-        } else {
+        } else if (request.verdictsDue == 0) {
             removeFirst(request);
+            complete(request, address, length);
+        } else if (deferred.add(request, address, length, table.nowNs())) {
+            removeFirst(request);
+        } else {
+            close(NO_REPLY_MEMORY);
+        }
+    }
+
+    private void complete(Request request, long reply, int length) {
+        if (request.isUnconfirmed) {
+            request.failed(Fate.UNKNOWN, node + ": not enough replicas have confirmed it in time");
+        } else {
             answered(request);
-            request.replied(address, length);
+            request.replied(reply, length);
         }
     }
 
@@ -570,6 +626,9 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Closes the connection if the node has been silent for too long. */
     void check(long nowNs, LinkSettings settings) {
+        if (deferred.size() > 0 && nowNs - aliveNs > VERDICT_PING_NS) {
+            probe();
+        }
         boolean opening = state == State.OPENING;
         long sinceNs = nowNs - (opening ? settings.connectMs() * 1_000_000 : silenceMaxNs(settings));
         if (opening ? sinceNs - aliveNs > 0 : isStalledSince(sinceNs) && stats.busySince(sinceNs) == null) {
@@ -618,7 +677,8 @@ public final class NodeLink implements ConnectionHandler {
         first = null;
         last = null;
         unsent = null;
-        stats.lost(unanswered);
+        stats.lost(unanswered + deferred.size());
+        deferred.failAll(node + ": " + problem);
         while (request != null) {
             Request following = request.next;
             request.next = null;

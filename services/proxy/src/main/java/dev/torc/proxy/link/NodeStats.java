@@ -73,8 +73,8 @@ public final class NodeStats {
 
     /** Records a connection that ended although the proxy had not closed it, or whose node was silent. */
     void broke() {
-        if (term != null && !term.isHandingOver()) {
-            term.lose();
+        if (term != null) {
+            term.connectionBroke();
         }
     }
 

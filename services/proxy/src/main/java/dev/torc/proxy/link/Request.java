@@ -29,6 +29,14 @@ public class Request {
     /** Number of replies before the one that counts. More than 0 if the request holds several commands. */
     int repliesBefore;
 
+    /** Number of its replies that wait for a verdict, and whether one has got a negative verdict. */
+    int verdictsDue;
+
+    boolean isUnconfirmed;
+
+    /** Length of the reply that {@link DeferredRequests} keeps. */
+    int deferredLength;
+
     /** The possible outcomes of a request whose connection was lost. */
     public enum Fate {
         /** The node cannot have run the request. */
@@ -49,6 +57,9 @@ public class Request {
 
     /** Handles a reply that precedes the one that counts. */
     protected void passed(long address, int replyLength) {}
+
+    /** Called with the memory that a deferred reply and its request take, and with its negative when that ends. */
+    protected void deferralChanged(long bytes) {}
 
     final void stored(Chunk in, int at, int bytes) {
         Chunk before = chunk;

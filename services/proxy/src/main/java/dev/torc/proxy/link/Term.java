@@ -45,6 +45,13 @@ public final class Term {
         return state == State.LOST;
     }
 
+    /** Ends the term as lost, because its node may have restarted. A handover finds that out by itself. */
+    public void connectionBroke() {
+        if (!isHandingOver()) {
+            lose();
+        }
+    }
+
     boolean isOver() {
         return state == State.HANDED_OVER || state == State.LOST;
     }

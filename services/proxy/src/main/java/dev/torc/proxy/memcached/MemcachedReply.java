@@ -44,6 +44,11 @@ final class MemcachedReply implements Merge {
     }
 
     @Override
+    public boolean isSilent() {
+        return silent;
+    }
+
+    @Override
     public boolean add(long address, int length, Bytes output) {
         missing--;
         if (failed || silent) {

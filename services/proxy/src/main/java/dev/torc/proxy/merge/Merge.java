@@ -14,6 +14,11 @@ public interface Merge {
      */
     boolean add(long address, int length, Bytes output);
 
+    /** Whether the client gets no reply, not even an error. */
+    default boolean isSilent() {
+        return false;
+    }
+
     /** Returns the size of the replies collected so far. */
     default int heldBytes() {
         return 0;

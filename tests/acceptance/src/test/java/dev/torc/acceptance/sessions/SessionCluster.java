@@ -54,7 +54,14 @@ public final class SessionCluster implements AutoCloseable {
     /** A busy machine must not cause a failover. */
     private static final int TIMEOUT_MS = 10_000;
 
-    record Machine(RunningServer node, Forwarder network, int port, int adminPort, int sentinelPort, int replicaPort) {}
+    record Machine(
+            RunningServer node,
+            Forwarder network,
+            int port,
+            int adminPort,
+            int sentinelPort,
+            int replicaPort,
+            int memcachedPort) {}
 
     private final Path home;
     private final int answerMs;
@@ -111,7 +118,8 @@ public final class SessionCluster implements AutoCloseable {
                 "cluster-multi-slot-commands yes",
                 "cluster-databases 16",
                 settings.replace(NODE_DIRECTORY, directory.toString()));
-        machines.add(new Machine(node, network, FreePort.find(), FreePort.find(), FreePort.find(), FreePort.find()));
+        machines.add(new Machine(
+                node, network, FreePort.find(), FreePort.find(), FreePort.find(), FreePort.find(), FreePort.find()));
     }
 
     private void startProxy(Machine machine) throws IOException {
@@ -125,7 +133,7 @@ public final class SessionCluster implements AutoCloseable {
                         HOST,
                         machine.port,
                         0,
-                        0,
+                        machine.memcachedPort,
                         machine.adminPort,
                         1,
                         64 << 20,
@@ -215,6 +223,12 @@ public final class SessionCluster implements AutoCloseable {
         await().until(
                         () -> observer.look().topology(),
                         topology -> topology.shards().size() == 2 && topology.isBalanced());
+    }
+
+    /** Returns when a single shard without replicas has all slots. */
+    void removeShard() throws IOException {
+        observer.resize(new Size(1, 0, Size.ALL_NODES, 0, Size.State.WANTED));
+        await().until(() -> observer.look().topology().shards().size() == 1);
     }
 
     static ConditionFactory await() {

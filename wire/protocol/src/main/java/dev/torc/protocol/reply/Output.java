@@ -536,13 +536,8 @@ public final class Output {
         if (discarding || mark < 0) {
             return;
         }
-        long chunk = tail;
-        long offset = tailOffset;
-        while (mark < offset + chunk + HEADER && chunk != head) {
-            chunk = Memory.getLong(chunk + PREVIOUS);
-            offset = Memory.getLong(chunk + OFFSET) - (chunk + HEADER);
-        }
-        long at = mark - offset;
+        long chunk = chunkOf(mark);
+        long at = addressOf(mark, chunk);
         long behind = Digits.line(at, type, n);
         int surplus = (int) (at + gap - behind);
         if (surplus == 0) {
@@ -562,6 +557,31 @@ public final class Output {
             Memory.putLong(next + OFFSET, Memory.getLong(next + OFFSET) - surplus);
         }
         tailOffset -= surplus;
+    }
+
+    /**
+     * Sets {@link Deferral#FLAG} on the reply that the current command began at a {@link #mark}. Returns false if
+     * nothing was written since.
+     */
+    public boolean flagAsDeferred(long mark) {
+        if (mark < 0 || mark() <= mark) {
+            return false;
+        }
+        long at = addressOf(mark, chunkOf(mark));
+        Memory.putByte(at, Memory.getByte(at) | Deferral.FLAG);
+        return true;
+    }
+
+    private long chunkOf(long mark) {
+        long chunk = tail;
+        while (chunk != head && addressOf(mark, chunk) < chunk + HEADER) {
+            chunk = Memory.getLong(chunk + PREVIOUS);
+        }
+        return chunk;
+    }
+
+    private long addressOf(long mark, long chunk) {
+        return chunk == tail ? mark - tailOffset : mark - Memory.getLong(chunk + OFFSET) + chunk + HEADER;
     }
 
     private void requireNoLongReplyBehind(long mark) {

@@ -58,6 +58,7 @@ public final class Reply {
     };
 
     private final ErrorListener errors;
+    private boolean hasMutedUncertainty;
     private Output output;
     private boolean resp3;
     private boolean memcached;
@@ -425,7 +426,7 @@ public final class Reply {
     public void error(ErrorReply error) {
         byte[] encoded = error.encoded(memcached);
         output.write(encoded, 0, encoded.length);
-        errors.errorReplied(error.code());
+        wroteError(error.code());
     }
 
     /**
@@ -440,7 +441,19 @@ public final class Reply {
         } else {
             line('-', line);
         }
-        errors.errorReplied(ErrorReply.codeOf(line));
+        wroteError(ErrorReply.codeOf(line));
+    }
+
+    private void wroteError(String code) {
+        errors.errorReplied(code);
+        hasMutedUncertainty |= output.discarding() && (code.equals("UNCERTAIN") || code.equals("PARTIAL"));
+    }
+
+    /** Returns whether an UNCERTAIN or PARTIAL error was discarded since the last call. */
+    public boolean takeMutedUncertainty() {
+        boolean wasMuted = hasMutedUncertainty;
+        hasMutedUncertainty = false;
+        return wasMuted;
     }
 
     /** Writes the error, or OK if it is null. */

@@ -45,6 +45,7 @@ public final class Client {
     private boolean readOnly;
     private boolean followsRedirects;
     private boolean confirmsDeletes;
+    private boolean acceptsDeferredReplies;
     private boolean forOneShard;
     private boolean snapshotOnly;
     private volatile boolean replica;
@@ -269,6 +270,15 @@ public final class Client {
 
     public void confirmDeletes() {
         confirmsDeletes = true;
+    }
+
+    /** Whether it takes replies before they are safe, and their verdicts later (CLIENT CAPA deferred-replies). */
+    public boolean acceptsDeferredReplies() {
+        return acceptsDeferredReplies;
+    }
+
+    public void acceptDeferredReplies() {
+        acceptsDeferredReplies = true;
     }
 
     public ClientTraffic traffic() {

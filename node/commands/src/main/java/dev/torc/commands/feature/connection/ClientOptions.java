@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.connection;
 
 import dev.torc.commands.feature.shield.ProxyReads;
+import dev.torc.protocol.reply.Deferral;
 import dev.torc.protocol.reply.Errors;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -76,6 +77,8 @@ public final class ClientOptions {
                 call.client().followsRedirects(true);
             } else if (call.is(i, "confirmed-deletes")) {
                 call.client().confirmDeletes();
+            } else if (call.is(i, Deferral.CAPABILITY)) {
+                call.acceptDeferredReplies();
             } else if (call.is(i, "stale-reads")) {
                 call.acceptStaleReads();
             }

@@ -39,6 +39,9 @@ public interface ConnectionCall extends Arguments {
     /** Exempts the caller from {@code local-reads}. A proxy ignores this. */
     default void acceptStaleReads() {}
 
+    /** Lets the client get replies before they are safe, and their verdicts later. Only a node does that. */
+    default void acceptDeferredReplies() {}
+
     /** Returns the reply to a proxy that has introduced its connection. */
     default String greetProxy() {
         return "OK";

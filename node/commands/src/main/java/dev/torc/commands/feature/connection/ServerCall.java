@@ -73,6 +73,13 @@ record ServerCall(Call call) implements ConnectionCall {
     }
 
     @Override
+    public void acceptDeferredReplies() {
+        if (call.client().hosted() == null) { // a hosted session may move before its verdicts are sent
+            call.client().acceptDeferredReplies();
+        }
+    }
+
+    @Override
     public void acceptStaleReads() {
         LocalReads.acceptStale(call.client());
     }
