@@ -54,7 +54,9 @@ class LocalReadsTest {
 
     @BeforeAll
     static void start(@TempDir Path home) throws IOException {
-        cluster = new SessionCluster(home, "local-reads yes", "notify-keyspace-events K$");
+        // By default, writes would wait for a cut-off replica anyway, and hide a missing wait for its lease.
+        cluster = new SessionCluster(
+                home, "local-reads yes", "notify-keyspace-events K$", "replicas-confirm invalidations");
     }
 
     @AfterAll

@@ -313,7 +313,8 @@ class SessionsTest {
 
         Forwarder network = cluster.primary().network();
         network.pause();
-        say(near, "XADD stream 1-1 f v");
+        post(connect(port(true)), "XADD stream 1-1 f v"); // its reply waits for the replica
+        await().until(() -> say(near, "XLEN stream").equals(":1"));
         network.cut();
         network.resume();
 
