@@ -355,7 +355,8 @@ final class DiskWriter implements FrameKeeper {
 
     private void beginSync(Executor executor, long nowNs) throws IOException {
         StorageFile current = Objects.requireNonNull(file);
-        CompletableFuture<?> done = CompletableFuture.runAsync(() -> syncUnchecked(current), executor);
+        CompletableFuture<?> done = new CompletableFuture<>();
+        executor.execute(() -> sync(current, done));
         syncing = new Sync(written, fileBytes, done);
         unsyncedSinceNs = nowNs;
         if (!endSyncIfDone()) {
@@ -363,11 +364,12 @@ final class DiskWriter implements FrameKeeper {
         }
     }
 
-    private static void syncUnchecked(StorageFile file) {
+    private static void sync(StorageFile file, CompletableFuture<?> done) {
         try {
             file.sync();
-        } catch (IOException e) {
-            throw new CompletionException(e);
+            done.complete(null);
+        } catch (IOException | RuntimeException | Error e) {
+            done.completeExceptionally(e);
         }
     }
 
