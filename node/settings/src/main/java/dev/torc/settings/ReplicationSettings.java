@@ -86,7 +86,7 @@ public final class ReplicationSettings extends SettingGroup {
         minReplicasToAck = number(
                 own("min-replicas-to-ack", "Replicas that must have a write before its reply is sent"), 0, 0, 64);
         ackTimeout = number(
-                own("replica-ack-timeout", "Timeout for min-replicas-to-ack, in milliseconds"), 5000, 1, INT_MAX);
+                own("replica-ack-timeout", "Milliseconds that a reply waits for replicas"), 5000, 1, INT_MAX);
         replicasConfirm = choice(
                 own("replicas-confirm", "Which replies wait for in-sync replicas"),
                 "auto",
