@@ -35,6 +35,7 @@ public final class CollectionEditor implements AutoCloseable {
     private int db;
     private int type;
     private int sizeBefore;
+    private long nodeBytesBefore;
 
     public CollectionEditor(Keyspace keyspace) {
         this.keyspace = keyspace;
@@ -77,6 +78,7 @@ public final class CollectionEditor implements AutoCloseable {
         }
         collection.open(Kind.of(ofType), keyspace.sink() == null ? null : log);
         sizeBefore = record == 0 ? Change.MISSING : collection.count();
+        nodeBytesBefore = record == 0 ? 0 : LargeCollections.nodeBytes(record);
         return collection;
     }
 
@@ -101,6 +103,9 @@ public final class CollectionEditor implements AutoCloseable {
             commit(cause);
         }
         long record = space.record();
+        if (record != 0) {
+            partition.classes.resized(db, record, LargeCollections.nodeBytes(record) - nodeBytesBefore);
+        }
         if (collection.changes() > 0) {
             partition.reporter.edit(db, key, type, sizeBefore, log, collection, cause);
         }

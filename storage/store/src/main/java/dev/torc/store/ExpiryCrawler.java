@@ -217,6 +217,7 @@ final class ExpiryCrawler {
     private void free(int db, Index index, long hash, long slot) {
         long value = Memory.getLong(slot);
         partition.stats().volatileKeys[db] -= Record.hasExpiry(Index.record(value)) ? 1 : 0;
+        partition.classes.removing(db, Index.record(value));
         partition.discardValue(Index.record(value));
         index.removeKeepingSize(hash, slot);
         index.release(value);

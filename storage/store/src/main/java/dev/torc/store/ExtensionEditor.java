@@ -76,8 +76,10 @@ public final class ExtensionEditor {
             target = partition.rewrite(
                     db, key, record, Record.valueLength(layout), Record.expireAtMs(record, layout), length);
         }
+        KeyClass before = partition.classes.of(db, target);
         Record.removeExtension(target);
         Record.extend(target, Record.layout(target), extension);
+        partition.classes.reclassify(db, target, before);
         return target;
     }
 

@@ -42,6 +42,9 @@ final class Index {
     /** Average number of entries for which segments are prepared. A segment takes 441, so few of them have to split. */
     private static final int EXPECTED_IN_SEGMENT = 400;
 
+    /** Kept by the partition's ledger. */
+    final ClassCounts classes = new ClassCounts();
+
     private final Heap heap;
     private final IndexLayout layout;
     private final Hasher hasher;
@@ -152,6 +155,7 @@ final class Index {
 
     /** Copies all entries to an empty index of the same range. If an allocation fails, some of them are there. */
     void copyTo(Index other) {
+        other.classes.add(classes, 1);
         forEachSlot(slot -> {
             long value = Memory.getLong(slot);
             long hash = hashOf(record(value));

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *       bytes, so a partition is drawn by size. But if that is about as full as the command's own, the own one takes
  *       its place: as many commands do the reverse. The more their sizes differ, the more often the draw stands, and
  *       now and then it does in any case. So a partition that gets more new keys than others grows, as with hash tags.
+ *   <li>Under {@link EvictionPolicy#VOLATILE_CACHE}, a partition's size is what may be evicted from it. Otherwise the
+ *       partition with a large backlog would lose all of its cache entries first.
  *   <li>A command with several keys, a script and a transaction go by their first key. If all begin with the same key,
  *       its partition becomes up to a quarter smaller than the others, and then gives no more than its share.
  * </ul>
@@ -74,6 +76,12 @@ public final class KeyspaceMemory {
     /** Time after which values are looked for again that can be offloaded, in milliseconds. */
     private static final long REST_MS = 50;
 
+    /** Memory counts as full while less than one in so many bytes is free. */
+    private static final long FULL_SHARE = 50;
+
+    /** How long a refused write is reported although others succeed, as some do whenever a consumer frees memory. */
+    private static final long EXHAUSTED_MS = 10_000;
+
     private final Keyspace keyspace;
     private final Partition[] partitions;
     private final AtomicLong used = new AtomicLong();
@@ -87,7 +95,14 @@ public final class KeyspaceMemory {
     private final CountedHeap tags;
     private final PartitionSizes sizes;
     private final PartitionSizes nonOffloadable;
+    private final ShortLivedShare shortLivedShare;
     private volatile long maxmemory;
+
+    /** Whether the last attempt to make room found nothing to evict. */
+    private volatile boolean isExhausted;
+
+    private volatile long exhaustedAtMs;
+
     private volatile @Nullable KeyFilter spared;
     private volatile EvictionPolicy evictionPolicy = EvictionPolicy.NOEVICTION;
     private volatile long publishStep = PUBLISH_STEP_MAX;
@@ -110,6 +125,7 @@ public final class KeyspaceMemory {
         this.tags = newHeap();
         this.sizes = new PartitionSizes(partitions.length);
         this.nonOffloadable = new PartitionSizes(partitions.length);
+        this.shortLivedShare = new ShortLivedShare(partitions.length);
     }
 
     // ---- figures
@@ -174,8 +190,15 @@ public final class KeyspaceMemory {
     void publish(Partition partition, long bytesBefore, long bytes) {
         if (bytes != bytesBefore) {
             used.addAndGet(bytes - bytesBefore);
-            sizes.set(partition.number(), bytes);
             publishNonOffloadable(partition);
+        }
+        if (partition.classes.keepsState()) {
+            ClassCounts counts = partition.classes.total;
+            sizes.set(partition.number(), counts.bytes(KeyClass.CACHE_ENTRY) + counts.bytes(KeyClass.SHORT_LIVED));
+            shortLivedShare.publish(partition.number(), counts);
+            partition.classes.published();
+        } else {
+            sizes.set(partition.number(), bytes);
         }
     }
 
@@ -277,6 +300,7 @@ public final class KeyspaceMemory {
             if (!sameBits) {
                 partition.sweeper.neutralise(nowMs);
             }
+            reclassify(partition);
         });
         evictionPolicy = policy;
         updateFreedStep();
@@ -291,6 +315,34 @@ public final class KeyspaceMemory {
     /** Says which keys are never evicted; null: none is safe. */
     public void spare(@Nullable KeyFilter keys) {
         spared = keys;
+        keyspace.forEachPartition(this::reclassify);
+    }
+
+    private void reclassify(Partition partition) {
+        partition.classes.configure(partition.evictor().policy().keepsState(), spared);
+        partition.memory().publishNow();
+    }
+
+    /** Returns how many bytes of short-lived state are safe from {@link EvictionPolicy#VOLATILE_CACHE}. */
+    long shortLivedShareBytes() {
+        return shortLivedShare.bytes(maxmemory, used.get());
+    }
+
+    /** Whether {@link EvictionPolicy#VOLATILE_CACHE} may evict short-lived state now. */
+    boolean isShortLivedOverShare() {
+        return shortLivedShare.isExceeded(maxmemory, used.get());
+    }
+
+    /**
+     * Whether writes get OOM, under any policy: memory is full, and the last attempt to make room, or a recent one,
+     * found nothing to evict.
+     */
+    public boolean isExhausted(long nowMs) {
+        if (!isShortOf(maxmemory / FULL_SHARE) || keyspace.isHeld(Keyspace.Hold.REPLICA)) {
+            isExhausted = false;
+            exhaustedAtMs = 0;
+        }
+        return isExhausted || exhaustedAtMs != 0 && Math.abs(nowMs - exhaustedAtMs) < EXHAUSTED_MS;
     }
 
     boolean sparesSome() {
@@ -314,7 +366,19 @@ public final class KeyspaceMemory {
     /** Whether the policy may choose an entry, to evict it or to move its value to the SSD. */
     boolean mayChoose(long record) {
         EvictionPolicy policy = evictionPolicy;
-        return policy.evicts() && (!policy.volatileOnly() || Record.hasExpiry(record)) && !isSpared(record);
+        boolean isEligible = policy.keepsState()
+                ? isEvictableClass(record)
+                : policy.evicts() && (!policy.volatileOnly() || Record.hasExpiry(record));
+        return isEligible && !isSpared(record);
+    }
+
+    /** Short-lived values reach the SSD only above their share, and would fill it if they could never leave. */
+    private boolean isEvictableClass(long record) {
+        return switch (KeyClass.of(record)) {
+            case CACHE_ENTRY -> true;
+            case SHORT_LIVED -> Record.isOnSsd(record) || isShortLivedOverShare();
+            case STATE -> false;
+        };
     }
 
     /** Whether the policy allows to evict an entry now. */
@@ -450,6 +514,10 @@ public final class KeyspaceMemory {
         for (int i = 0; mustEvictFor(bytes) && (freed < owed || barren > 0 || i < entries && !willShrink()); i++) {
             if (barren > 2 * partitions.length || !evictionPolicy.evicts()) {
                 nothingToMoveUntilMs = nowMs + REST_MS;
+                if (keyspace.mayDelete()) {
+                    isExhausted = true;
+                    exhaustedAtMs = nowMs;
+                }
                 return !keyspace.mayDelete() && mayExceed(bytes);
             }
             someAreOffloadable &= barren <= partitions.length;
@@ -478,6 +546,9 @@ public final class KeyspaceMemory {
             } finally {
                 partition.unlock();
             }
+        }
+        if (isExhausted && freed > 0) {
+            isExhausted = false;
         }
         return true;
     }
@@ -542,12 +613,14 @@ public final class KeyspaceMemory {
 
     /** Chooses the partition of the next victim, as the class's comment says. */
     private Partition choose(@Nullable Partition own, LongSupplier random) {
-        int drawn = sizes.draw(random.getAsLong());
+        PartitionSizes evictable =
+                evictionPolicy.keepsState() && !isShortLivedOverShare() ? shortLivedShare.cacheEntries : sizes;
+        int drawn = evictable.draw(random.getAsLong());
         if (own == null) {
             return partitions[drawn];
         }
-        long ownBytes = sizes.of(own.number());
-        long drawnBytes = sizes.of(drawn);
+        long ownBytes = evictable.of(own.number());
+        long drawnBytes = evictable.of(drawn);
         double difference = (double) Math.abs(ownBytes - drawnBytes) / Math.max(1, Math.max(ownBytes, drawnBytes));
         double chance = (random.getAsLong() >>> 11) * 0x1p-53;
         return chance < DRAWN_SHARE_MIN + difference / SIZES_APART ? partitions[drawn] : own;

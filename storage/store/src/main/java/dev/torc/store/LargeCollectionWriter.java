@@ -91,6 +91,7 @@ final class LargeCollectionWriter {
             long nowMs) {
         long record = partition.place(db, key, type, encoding, length, expireAtMs, extension, nowMs);
         Memory.copy(head, Record.valueAddress(record), length);
+        partition.classes.resized(db, record, LargeCollections.nodeBytes(record));
         partition.memory().publish();
         partition.compressed().written(db, key.hash(), record);
         return record;

@@ -216,7 +216,7 @@ final class OffloadedValues {
         Record.extend(target, Record.layout(target), extension);
         partition.discardValue(record);
         count(target, 1);
-        databases.indexForWriting(db).replaceRecord(slot, target);
+        partition.classes().replace(db, slot, target);
         partition.memory().publish();
         return target;
     }

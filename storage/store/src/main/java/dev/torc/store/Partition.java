@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ExpiryCrawler}           frees expired keys that no command asks for
  * {@link FieldExpiry}             frees fields of hashes that have expired
  * {@link VictimSearch}            evicts the entries that {@link Evictor} chooses; {@link AgeSweeper} updates their state
+ * {@link ClassLedger}             counts cache entries, short-lived state and state
  * {@link OffloadedValues}         moves strings to the SSD and back
  * {@link CompressedValues}        compresses values in place, and knows which are due
  * {@link PartitionTags}           knows entries whose tags were invalidated, and frees them
@@ -80,6 +81,7 @@ public final class Partition extends PartitionCounters {
     final FieldExpiry fields;
     final VictimSearch victims;
     final AgeSweeper sweeper;
+    final ClassLedger classes;
     final ChangeReporter reporter;
     final SampledKeys sampled;
     final Databases databases;
@@ -105,6 +107,7 @@ public final class Partition extends PartitionCounters {
         this.number = number;
         this.firstHash = firstHash;
         this.heap = new Heap(pages);
+        this.classes = new ClassLedger(this);
         this.compressed = new CompressedValues(keyspace, this);
         this.collections = new LargeCollections(heap);
         this.layout = new IndexLayout(number);
@@ -166,6 +169,10 @@ public final class Partition extends PartitionCounters {
     /** Returns the object that changes the {@link Extension} of records. */
     public ExtensionEditor extensions() {
         return extensions;
+    }
+
+    ClassLedger classes() {
+        return classes;
     }
 
     CompressedValues compressed() {
@@ -575,13 +582,17 @@ public final class Partition extends PartitionCounters {
         if (slot == 0) {
             record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
             Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
-            int state = evictor.onInsert(db, key.hash(), Heap.roundUp(size), nowMs, hasExpiry);
+            Record.extend(record, Record.layout(record), extension);
+            KeyClass keyClass = classes.of(db, record);
+            int state =
+                    evictor.onInsert(db, key.hash(), Heap.roundUp(size), nowMs, classes.isVolatile(record, keyClass));
             try {
                 index.insert(key.hash(), record, state, expireAtMs);
             } catch (RuntimeException | Error e) {
                 heap.free(record, Heap.RECORDS);
                 throw e;
             }
+            classes.added(db, record, keyClass);
             if (hasExpiry) {
                 stats.volatileKeys[db]++;
                 crawler.noteExpiry(expireAtMs);
@@ -604,27 +615,31 @@ public final class Partition extends PartitionCounters {
                     && (Record.size(Record.layout(old)) == size || Heap.roundUp(size) == heap.capacity(old))) {
                 record = old;
                 isReused = true;
+                classes.removing(db, old);
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
             } else {
                 record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
+                classes.removing(db, old);
                 discardValue(old);
                 index.replaceRecord(slot, record);
                 value = Memory.getLong(slot);
             }
             int state = evictor.onHit(Index.state(value), key.hash(), nowMs);
-            Index.setState(slot, value, Evictor.withExpiry(state, hasExpiry));
+            Record.extend(record, Record.layout(record), extension);
+            KeyClass keyClass = classes.of(db, record);
+            classes.added(db, record, keyClass);
+            Index.setState(slot, value, Evictor.withVolatile(state, classes.isVolatile(record, keyClass)));
             if (hasExpiry) {
                 index.noteExpiry(key.hash(), expireAtMs);
                 crawler.noteExpiry(expireAtMs);
             }
             stats.volatileKeys[db] += (hasExpiry ? 1 : 0) - (hadExpiry ? 1 : 0);
         }
-        Record.extend(record, Record.layout(record), extension);
         if (type == Record.EXPIRING_HASH) {
             fields.noteExpiry(db, key.hash(), 0); // they are still to be written: the crawler will see
         }
-        if (!isReused) {
+        if (!isReused || classes.hasShifted(keyspace.memory().publishStep())) {
             memory.publish();
         }
         return record;
@@ -667,8 +682,7 @@ public final class Partition extends PartitionCounters {
 
     /** Replaces the key's record by another one and frees the old one. */
     void replace(int db, long hash, long record, long by) {
-        Index index = databases.indexForWriting(db);
-        index.replaceRecord(index.locateRecord(hash, record), by);
+        classes.replace(db, databases.indexForWriting(db).locateRecord(hash, record), by);
         memory.publish();
     }
 
@@ -686,14 +700,15 @@ public final class Partition extends PartitionCounters {
         long layout = Record.layout(record);
         boolean isExtended = had && has && expireAtMs >= Record.expireAtMs(record, layout);
         long target = record;
+        KeyClass before = had == has ? null : classes.of(db, record);
         if (index.isOwed(key.hash(), record) || !Record.setExpiryInPlace(record, layout, expireAtMs)) {
             target = rewrite(db, key, record, Record.valueLength(layout), expireAtMs, 0);
+        } else {
+            classes.reclassify(db, record, before);
         }
         if (had != has) {
             stats.volatileKeys[db] += has ? 1 : -1;
-            long slot = index.locateRecord(key.hash(), target);
-            long value = Memory.getLong(slot);
-            Index.setState(slot, value, Evictor.withExpiry(Index.state(value), has));
+            classes.mark(index.locateRecord(key.hash(), target), classes.of(db, target));
         }
         if (has) {
             index.noteExpiry(key.hash(), expireAtMs);
@@ -789,6 +804,9 @@ public final class Partition extends PartitionCounters {
     }
 
     void evict(int db, long hash, long slot) {
+        if (classes.keepsState() && classes.of(db, Index.recordAt(slot)) == KeyClass.SHORT_LIVED) {
+            stats.evictedShortLived++;
+        }
         remove(db, hash, slot, Cause.EVICTED);
         stats.evicted++;
     }
@@ -821,6 +839,7 @@ public final class Partition extends PartitionCounters {
         Index index = databases.indexForWriting(db);
         long value = Memory.getLong(slot);
         stats.volatileKeys[db] -= Record.hasExpiry(Index.record(value)) ? 1 : 0;
+        classes.removing(db, Index.record(value));
         index.remove(hash, slot);
         index.release(value);
         memory.publish();
@@ -834,6 +853,7 @@ public final class Partition extends PartitionCounters {
         Index index = databases.remove(db);
         if (index != null) {
             stats.volatileKeys[db] = 0;
+            classes.discarded(db, index);
             changes += index.size();
             discarded.add(index, databases.size(), memory.snapshotBytes());
             if (databases.size() == 0) {
@@ -865,6 +885,7 @@ public final class Partition extends PartitionCounters {
         reporter.replacing(a, b);
         databases.swap(a, b);
         stats.swap(a, b);
+        classes.largest.swap(a, b);
         crawler.restart();
         tags.databasesSwapped();
         compressed.databasesSwapped();

@@ -8,6 +8,7 @@ final class PartitionCheck {
     static void check(Partition partition) {
         LargeCollections collections = partition.collections;
         partition.heap.check();
+        partition.classes.check();
         long[] nodeBytes = new long[1];
         for (int db = 0; db < partition.databases.count(); db++) {
             Index index = partition.index(db);

@@ -90,7 +90,9 @@ public final class PartitionMemory {
             cut.holdNodes(nodes.heldBytes());
         }
         long delta = usedBytes() - publishedBytes;
-        if (delta >= total.publishStep() || delta <= -total.freedStep()) {
+        if (delta >= total.publishStep()
+                || delta <= -total.freedStep()
+                || partition.classes.hasShifted(total.publishStep())) {
             publishNow();
         }
     }
@@ -151,6 +153,7 @@ public final class PartitionMemory {
             long slot = index == null ? 0 : index.locateRecord(hash, from);
             if (slot != 0) {
                 Index.setRecord(slot, to);
+                partition.classes.resized(db, to, heap.capacity(to) - heap.capacity(from));
                 return true;
             }
         }

@@ -9,6 +9,7 @@ public final class PartitionStats {
 
     long expired;
     long evicted;
+    long evictedShortLived;
     long expiredFields;
 
     /** Number of writes to a part of a string. Never reset. */
@@ -86,6 +87,7 @@ public final class PartitionStats {
         frequent.lockWaits = 0;
         expired = 0;
         evicted = 0;
+        evictedShortLived = 0;
         expiredFields = 0;
     }
 }

@@ -47,7 +47,7 @@ final class SampledKeys {
         if (record == 0) {
             sampler.missed(db, hash, isUse, nowMs);
         } else {
-            long bytes = bytes(db, record) + LargeCollections.nodeBytes(record);
+            long bytes = isKept(db, record) ? 0 : bytes(db, record) + LargeCollections.nodeBytes(record);
             sampler.hit(db, hash, bytes, expireAtMs(record), tags(record), isUse, nowMs);
         }
     }
@@ -69,7 +69,8 @@ final class SampledKeys {
 
     private void reportWrite(int db, long hash, long record, boolean isLarge) {
         if (db != keyspace.hidden() && record != 0) {
-            long bytes = bytes(db, record) + (isLarge ? LargeCollections.nodeBytes(record) : 0);
+            long bytes =
+                    isKept(db, record) ? 0 : bytes(db, record) + (isLarge ? LargeCollections.nodeBytes(record) : 0);
             sampler.written(db, hash, bytes, expireAtMs(record), tags(record));
         }
     }
@@ -112,6 +113,11 @@ final class SampledKeys {
         if (sampler.deleteObserver() instanceof DeleteObserver observer) {
             observer.deleted(db, hash);
         }
+    }
+
+    /** TinyLFU evicts an entry without a size last, so the models keep state as the store does. */
+    private boolean isKept(int db, long record) {
+        return partition.classes.keepsState() && partition.classes.of(db, record) == KeyClass.STATE;
     }
 
     private long bytes(int db, long record) {

@@ -43,6 +43,12 @@ record StoreFigures(Keyspace keyspace) implements CurveSampler.Store {
     }
 
     @Override
+    public long stateBytes() {
+        return keyspace.sum(
+                partition -> partition.classes.keepsState() ? partition.classes.total.bytes(KeyClass.STATE) : 0);
+    }
+
+    @Override
     public long ssdBytes() {
         SsdTier tier = keyspace.ssd();
         return tier == null ? 0 : tier.valueBytes();

@@ -27,7 +27,7 @@
  *
  * <pre>
  * records: the bytes of an entry
- *   shared  Record Extension KeyClass Origin
+ *   shared  Record Extension ClassCounts KeyClass Origin
  *   own     ProvisionalMark
  *
  * index: finds the record of a key
@@ -57,7 +57,8 @@
  *
  * maxmemory: counts memory, compacts it, and evicts what the policy chooses
  *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory CountedHeap
- *   own     NonOffloadableMemory PartitionSizes VictimsAhead
+ *   shared  ClassLedger LargestKeys
+ *   own     NonOffloadableMemory PartitionSizes VictimsAhead ShortLivedShare ClassUsage KeyCensus
  *   uses    records index keyspace editors ssd compression cuts
  *
  * ssd: offloads strings to the SSD, and fetches them back

@@ -57,6 +57,9 @@ public final class CurveSampler {
         /** Returns the limit, or 0 if there is none. */
         long maxmemory();
 
+        /** Returns the memory of keys that are never evicted. They are reported with a size of 0. */
+        long stateBytes();
+
         /** Returns the size of the values that are on the SSD only. */
         long ssdBytes();
     }
@@ -138,8 +141,9 @@ public final class CurveSampler {
             return;
         }
         long limit = store.maxmemory();
+        long stateBytes = store.stateBytes();
         for (int size = 0; size < Sample.PERCENTS.length; size++) {
-            double bytes = memoryBytes() / 100.0 * Sample.PERCENTS[size] + store.ssdBytes();
+            double bytes = Math.max(0, memoryBytes() / 100.0 * Sample.PERCENTS[size] - stateBytes) + store.ssdBytes();
             boolean isBounded = limit != 0 || size < Sample.TODAY && store.usedBytes() > 0;
             sample.cache(size).configure(settings, nowMs);
             sample.cache(size).budget(isBounded ? (long) (bytes / (1L << rate.shift())) : Long.MAX_VALUE);

@@ -115,7 +115,7 @@ final class ScaledCache {
             table.set(row, EXPIRY, expireAtMs);
         }
         int used = evictor.onChange(evictor.onHit(table.state(row), id, nowMs));
-        table.state(row, Evictor.withExpiry(used, table.get(row, EXPIRY) != NEVER));
+        table.state(row, Evictor.withVolatile(used, table.get(row, EXPIRY) != NEVER));
         makeRoom(0, nowMs);
     }
 

@@ -3,7 +3,7 @@ package dev.torc.store.eviction;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The values of {@code maxmemory-policy}: Redis's ten, and Torc's own {@link #ALLKEYS_TINYLFU}. */
+/** The values of {@code maxmemory-policy}: Redis's ten, and Torc's own two. */
 public enum EvictionPolicy {
     /** Evicts nothing. Writes that need memory fail. */
     NOEVICTION(Family.RECENCY, false, false),
@@ -14,10 +14,10 @@ public enum EvictionPolicy {
     /** Evicts the entry with the lowest frequency counter. */
     ALLKEYS_LFU(Family.FREQUENCY, true, false),
     ALLKEYS_RANDOM(Family.RECENCY, true, false),
-    /** Evicts the entry with the fewest expected hits for each byte. Recommended for all access patterns. */
+    /** Evicts the entry with the fewest expected hits for each byte. */
     ALLKEYS_TINYLFU(Family.VALUE, true, false),
     /**
-     * Evicts the least recently used entry that has an expiry time. All policies named volatile evict only such
+     * Evicts the least recently used entry that has an expiry time. All of Redis's volatile policies evict only such
      * entries.
      */
     VOLATILE_LRU(Family.RECENCY, true, true),
@@ -25,7 +25,12 @@ public enum EvictionPolicy {
     VOLATILE_LFU(Family.FREQUENCY, true, true),
     VOLATILE_RANDOM(Family.RECENCY, true, true),
     /** Evicts the entry that expires first. */
-    VOLATILE_TTL(Family.RECENCY, true, true);
+    VOLATILE_TTL(Family.RECENCY, true, true),
+    /**
+     * Evicts cache entries like {@link #ALLKEYS_TINYLFU}, with or without an expiry time. State is never evicted, and
+     * short-lived state only above its share of memory. Frameworks that check the name accept its prefix.
+     */
+    VOLATILE_CACHE(Family.VALUE, true, false);
 
     /** Families of policies that use the state bits in the same way. */
     enum Family {
@@ -65,6 +70,16 @@ public enum EvictionPolicy {
     /** Returns whether only entries with an expiry time are evicted. */
     public boolean volatileOnly() {
         return volatileOnly;
+    }
+
+    /** Returns whether a key's class decides if it may be evicted. */
+    public boolean keepsState() {
+        return this == VOLATILE_CACHE;
+    }
+
+    /** Returns whether victims are ranked by {@link TinyLfu}. */
+    public boolean usesTinyLfu() {
+        return family == Family.VALUE;
     }
 
     /** Returns whether OBJECT FREQ works. Otherwise OBJECT IDLETIME does. */

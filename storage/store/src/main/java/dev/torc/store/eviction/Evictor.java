@@ -8,10 +8,11 @@ import dev.torc.store.eviction.EvictionPolicy.Family;
  *
  * <h2>State</h2>
  *
- * Bit 9 says under every policy whether the entry has an expiry time, so volatile policies and the crawler need not
- * read records. Bits 0 to 8 belong to the policy's family ({@link RecencyStamps}, {@link FrequencyCounter},
- * {@link TinyLfu}). Every value is valid in every family, so the policy may change at any time. Until their next use,
- * entries then count as what their bits happen to mean, as in Redis. {@link #neutral} gives them a fair state.
+ * Bit 9 marks the entries that a volatile policy evicts, so that it need not read records: cache entries under
+ * {@link EvictionPolicy#VOLATILE_CACHE}, and otherwise entries with an expiry time. Bits 0 to 8 belong to the policy's
+ * family ({@link RecencyStamps}, {@link FrequencyCounter}, {@link TinyLfu}). Every value is valid in every family, so
+ * the policy may change at any time. Until their next use, entries then count as what their bits happen to mean, as in
+ * Redis. {@link #neutral} gives them a fair state.
  *
  * <h2>A round</h2>
  *
@@ -38,10 +39,10 @@ import dev.torc.store.eviction.EvictionPolicy.Family;
 public final class Evictor {
     public static final int STATE_BITS = 10;
 
-    /** State bit of an entry that has an expiry time. */
-    public static final int EXPIRY_BIT = 1 << 9;
+    /** State bit of an entry that a volatile policy evicts. */
+    public static final int VOLATILE_BIT = 1 << 9;
 
-    private static final int FAMILY_MASK = EXPIRY_BIT - 1;
+    private static final int FAMILY_MASK = VOLATILE_BIT - 1;
 
     /** Number of buckets read for one victim if they contain candidates. */
     public static final int BUCKETS = 3;
@@ -54,6 +55,18 @@ public final class Evictor {
 
     /** Maximum number of buckets read to find the oldest entry in probation. */
     private static final int QUEUE_BUCKETS_MAX = 4;
+
+    /** A short-lived entry that is about to expire needs so many peers in a round, or a cache entry goes instead. */
+    private static final int IMMINENT_PEERS_MIN = 4;
+
+    /** The order in which short-lived state is evicted above its share. TinyLFU decides within a rank. */
+    public enum Rank {
+        STRING,
+        /** Often the index of an invalidation, whose loss would leave stale values. */
+        COLLECTION,
+        /** About to expire, and probably a lock or a rate limit. */
+        IMMINENT
+    }
 
     private final long firstHash;
     private final int partitionBits;
@@ -78,6 +91,10 @@ public final class Evictor {
     private long head;
     private long victim;
     private double victimScore;
+    private int shortLivedOffered;
+    private long shortLived;
+    private double shortLivedScore;
+    private Rank shortLivedRank = Rank.STRING;
 
     /**
      * @param heap the partition's heap; eviction uses its kind {@link Heap#OTHER}
@@ -152,13 +169,13 @@ public final class Evictor {
      *
      * @param bytes size of the entry, which counts towards the budget
      */
-    public int onInsert(int db, long hash, long bytes, long nowMs, boolean hasExpiry) {
+    public int onInsert(int db, long hash, long bytes, long nowMs, boolean isVolatile) {
         int bits = switch (family) {
             case RECENCY -> stamps.inserted(bytes, nowMs);
             case FREQUENCY -> counter.inserted(nowMs);
             case VALUE -> tinyLfu.inserted(db, hash, hash << partitionBits, bytes, nextRandom());
         };
-        return hasExpiry ? bits | EXPIRY_BIT : bits;
+        return isVolatile ? bits | VOLATILE_BIT : bits;
     }
 
     /** Returns the new state of an entry that is read or overwritten. */
@@ -167,22 +184,21 @@ public final class Evictor {
         int used = family == Family.RECENCY
                 ? stamps.used(nowMs)
                 : family == Family.VALUE ? tinyLfu.used(bits) : counter.used(bits, nowMs, nextRandom());
-        return policy.countsOnlyChanges() ? state : state & EXPIRY_BIT | used;
+        return policy.countsOnlyChanges() ? state : state & VOLATILE_BIT | used;
     }
 
     /** Returns the new state of an entry that has changed. {@link #onHit} or {@link #age} has told the time. */
     public int onChange(int state) {
-        return policy.countsOnlyChanges() ? state & EXPIRY_BIT | stamps.newest() : state;
+        return policy.countsOnlyChanges() ? state & VOLATILE_BIT | stamps.newest() : state;
     }
 
-    /** Returns the state of an entry after its expiry time was set or removed. */
-    public static int withExpiry(int state, boolean hasExpiry) {
-        return hasExpiry ? state | EXPIRY_BIT : state & ~EXPIRY_BIT;
+    /** Returns a state with another {@link #VOLATILE_BIT}. */
+    public static int withVolatile(int state, boolean isVolatile) {
+        return isVolatile ? state | VOLATILE_BIT : state & ~VOLATILE_BIT;
     }
 
-    /** Returns whether an entry with this state has an expiry time. */
-    public static boolean hasExpiry(int state) {
-        return (state & EXPIRY_BIT) != 0;
+    public static boolean isVolatile(int state) {
+        return (state & VOLATILE_BIT) != 0;
     }
 
     /** Returns whether an entry was used since it came, or true if the policy does not know. */
@@ -196,7 +212,7 @@ public final class Evictor {
             case RECENCY -> stamps.evicted(state & FAMILY_MASK);
             case VALUE -> {
                 tinyLfu.evicted(hash, state & FAMILY_MASK);
-                if (head != 0 && victim == head) {
+                if (head != 0 && victim() == head) {
                     tinyLfu.queue().remove();
                 }
             }
@@ -236,6 +252,8 @@ public final class Evictor {
         lookingForHead = false;
         head = 0;
         victim = 0;
+        shortLived = 0;
+        shortLivedOffered = 0;
         victimScore = Double.NEGATIVE_INFINITY;
         if (family == Family.VALUE) {
             tinyLfu.begin(entries);
@@ -253,7 +271,7 @@ public final class Evictor {
         boolean fewSeen = sparse
                 ? offered < bucketsWanted * BUCKET_ENTRIES && bucketsRead < BUCKETS_MAX
                 : bucketsRead < bucketsWanted;
-        return fewSeen || seeksHead() || (victim == 0 && bucketsRead < BUCKETS_MAX);
+        return fewSeen || seeksHead() || (victim() == 0 && bucketsRead < BUCKETS_MAX);
     }
 
     private boolean seeksHead() {
@@ -318,7 +336,7 @@ public final class Evictor {
     public int offer(long candidate, long hash, long hashMask, int state, long bytes, long expireAtMs) {
         offered++;
         int kept = age(state, lastMs);
-        if (policy.volatileOnly() && !hasExpiry(state)) {
+        if (policy.volatileOnly() && !isVolatile(state)) {
             return kept;
         }
         int bits = kept & FAMILY_MASK;
@@ -328,11 +346,9 @@ public final class Evictor {
             case ALLKEYS_LFU, VOLATILE_LFU -> -counter.count(bits, lastMs);
             case ALLKEYS_RANDOM, VOLATILE_RANDOM -> nextRandom() >>> 11;
             case VOLATILE_TTL -> -(double) expireAtMs;
-            case ALLKEYS_TINYLFU -> tinyLfu.worthlessness(bits, bytes);
+            case ALLKEYS_TINYLFU, VOLATILE_CACHE -> tinyLfu.worthlessness(bits, bytes);
         };
-        if (lookingForHead && TinyLfu.isProbation(bits) && ((hash ^ headHash) & hashMask & headMask) == 0) {
-            head = candidate;
-        }
+        noteHead(candidate, hash, hashMask, bits);
         if (score > victimScore) {
             victimScore = score;
             victim = candidate;
@@ -340,9 +356,38 @@ public final class Evictor {
         return kept;
     }
 
+    /**
+     * Considers short-lived state that has outgrown its share, like {@link #offer}. The first in the order of ranks
+     * competes with the best of the other candidates.
+     */
+    public int offerShortLived(long candidate, long hash, long hashMask, int state, long bytes, Rank rank) {
+        offered++;
+        shortLivedOffered++;
+        int kept = age(state, lastMs);
+        double score = tinyLfu.worthlessness(kept & FAMILY_MASK, bytes);
+        noteHead(candidate, hash, hashMask, kept & FAMILY_MASK);
+        if (shortLived == 0
+                || (rank == shortLivedRank ? score > shortLivedScore : rank.compareTo(shortLivedRank) < 0)) {
+            shortLived = candidate;
+            shortLivedScore = score;
+            shortLivedRank = rank;
+        }
+        return kept;
+    }
+
+    private void noteHead(long candidate, long hash, long hashMask, int bits) {
+        if (lookingForHead && TinyLfu.isProbation(bits) && ((hash ^ headHash) & hashMask & headMask) == 0) {
+            head = candidate;
+        }
+    }
+
     /** Returns the best candidate of this round, or 0 if there was none. */
     public long victim() {
-        return victim;
+        if (shortLived == 0 || victim == 0) {
+            return victim | shortLived;
+        }
+        boolean mayGo = shortLivedRank != Rank.IMMINENT || shortLivedOffered >= IMMINENT_PEERS_MIN;
+        return mayGo && shortLivedScore > victimScore ? shortLived : victim;
     }
 
     // ---- ageing, introspection
@@ -358,7 +403,7 @@ public final class Evictor {
             case FREQUENCY -> counter.age(bits, nowMs);
             case VALUE -> tinyLfu.aged(bits);
         };
-        return state & EXPIRY_BIT | aged;
+        return state & VOLATILE_BIT | aged;
     }
 
     /** Returns a fair state for an entry whose bits another family of policies wrote. */
@@ -368,7 +413,7 @@ public final class Evictor {
             case FREQUENCY -> counter.inserted(nowMs);
             case VALUE -> tinyLfu.neutral();
         };
-        return state & EXPIRY_BIT | bits;
+        return state & VOLATILE_BIT | bits;
     }
 
     /**
@@ -394,12 +439,12 @@ public final class Evictor {
 
     /** Returns the state with this idle time, if the policy uses idle times. */
     public int withIdle(int state, long idleMs, long nowMs) {
-        return family == Family.RECENCY ? state & EXPIRY_BIT | stamps.idleFor(idleMs, nowMs) : state;
+        return family == Family.RECENCY ? state & VOLATILE_BIT | stamps.idleFor(idleMs, nowMs) : state;
     }
 
     /** Returns the state with this count, 0 to 255, if the policy uses Redis's counter. */
     public int withFrequency(int state, int count, long nowMs) {
-        return family == Family.FREQUENCY ? state & EXPIRY_BIT | counter.of(count, nowMs) : state;
+        return family == Family.FREQUENCY ? state & VOLATILE_BIT | counter.of(count, nowMs) : state;
     }
 
     private long nextRandom() {

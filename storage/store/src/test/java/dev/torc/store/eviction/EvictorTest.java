@@ -185,20 +185,20 @@ class EvictorTest {
         for (EvictionPolicy policy : EvictionPolicy.values()) {
             use(policy);
             int state = insert(0, START, true);
-            assertThat(Evictor.hasExpiry(state)).isTrue();
+            assertThat(Evictor.isVolatile(state)).isTrue();
             state = evictor.age(evictor.onHit(state, 0, START), START + 100_000_000);
-            assertThat(Evictor.hasExpiry(state)).isTrue();
-            state = evictor.onHit(Evictor.withExpiry(state, false), 0, START);
-            assertThat(Evictor.hasExpiry(state)).isFalse();
+            assertThat(Evictor.isVolatile(state)).isTrue();
+            state = evictor.onHit(Evictor.withVolatile(state, false), 0, START);
+            assertThat(Evictor.isVolatile(state)).isFalse();
         }
     }
 
     @Test
     void restoredIdleTimeAndFrequencyAreKept() {
         use(EvictionPolicy.ALLKEYS_LRU);
-        int idle = evictor.withIdle(Evictor.EXPIRY_BIT, 1_000_000, START);
+        int idle = evictor.withIdle(Evictor.VOLATILE_BIT, 1_000_000, START);
         assertThat(evictor.idleMs(idle, START)).isGreaterThanOrEqualTo(1_000_000);
-        assertThat(Evictor.hasExpiry(idle)).isTrue();
+        assertThat(Evictor.isVolatile(idle)).isTrue();
         use(EvictionPolicy.ALLKEYS_LFU);
         int frequent = evictor.withFrequency(0, 100, START);
         assertThat(evictor.frequency(frequent, START)).isEqualTo(100);
