@@ -42,7 +42,7 @@ SCRIPT = "local t = {} for i = 1, 20 do t[i] = {i, 'x' .. i} end return redis.ca
 JOURNAL = {"appendonly": "yes", "auto-aof-rewrite-percentage": 0}
 # The backlog holds a whole round, because the replica stands still meanwhile.
 BACKLOG = {"repl-backlog-size": "256mb", "client-output-buffer-limit": "replica 0 0 0", "repl-diskless-sync-delay": 0}
-FULL = {"maxmemory": "64mb", "maxmemory-policy": "allkeys-tinylfu"}
+FULL = {"maxmemory": "64mb", "maxmemory-policy": "volatile-cache"}
 
 
 @dataclass(frozen=True)

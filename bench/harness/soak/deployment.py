@@ -36,15 +36,17 @@ class Deployment(Cluster):
             home,
             launcher,
             f"--tls-cert '{home}/cert' --tls-key '{home}/key' --tls-ca '{home}/cert' --node 'shield row:*'\n"
-            # Jobs have no TTL, so they are never evicted.
-            f"--node 'maxmemory {megabytes}mb' --node 'maxmemory-policy volatile-lfu'\n",
+            f"--node 'maxmemory {megabytes}mb'\n",
         )
+        # The default of 1.2.0 evicts jobs, so the default applies only after the upgrade.
+        self.configure("maxmemory-policy volatile-lfu")
 
     def upgrade(self, launcher: Path) -> None:
         for host in HOSTS:
             self.launchers[host] = launcher
             self._restart(host, "upgrade")
             self.await_ok()
+        self.operate("config", "unset", "maxmemory-policy")
 
     def faults(self, dice: random.Random) -> Iterator[Callable[[], None]]:
         """Yields faults without end. Each group of eight has every kind, on the primary's machine and on another."""

@@ -51,9 +51,11 @@ record StartReport(Settings settings, Logger log) {
             return "Data may use all memory (maxmemory 0)";
         }
         String policy = memory.maxMemoryPolicy.choice();
-        String then = policy.equals("noeviction")
-                ? "writes are refused"
-                : policy.startsWith("volatile") ? "keys with an expiry are evicted" : "keys are evicted";
+        String then = switch (policy) {
+            case "noeviction" -> "writes are refused";
+            case "volatile-cache" -> "cache entries are evicted";
+            default -> policy.startsWith("volatile") ? "keys with an expiry are evicted" : "keys are evicted";
+        };
         MemoryNeed need = MemoryNeed.ofThisProcess(settings);
         return "Data may take " + Quantity.written(limit) + ". When that is full, " + then + " (maxmemory-policy "
                 + policy + "). The process needs up to " + Quantity.written(need.usualBytes()) + " with "

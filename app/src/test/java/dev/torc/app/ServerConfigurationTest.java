@@ -102,7 +102,7 @@ class ServerConfigurationTest {
                         "maxmemory-policy",
                         "bind",
                         "memcached-item-size-max"))
-                .containsExactly("11212", "0", "", "134217728", "allkeys-tinylfu", "127.0.0.1 ::1", "2097152");
+                .containsExactly("11212", "0", "", "134217728", "volatile-cache", "127.0.0.1 ::1", "2097152");
         assertThat(values(load(file + " -p 1 --port 2"), "memcached-port", "port"))
                 .containsExactly("1", "2");
         assertThat(read(file).file()).isEmpty();

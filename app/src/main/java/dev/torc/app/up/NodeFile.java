@@ -15,7 +15,7 @@ record NodeFile(UpOptions options, UpDirectory directory) {
                 cluster-whole-databases 4
                 appendonly yes
                 save ""
-                maxmemory-policy allkeys-tinylfu
+                maxmemory-policy volatile-cache
                 enable-config-rewrite no
                 maxmemory-capacity %d
                 %s

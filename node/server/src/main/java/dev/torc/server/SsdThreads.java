@@ -89,7 +89,7 @@ final class SsdThreads implements AutoCloseable {
         if (settings.maxMemory.longValue() == 0 || policy == null || !policy.evicts()) {
             log.warn(
                     "Nothing goes to ssd-dir without eviction (expected: maxmemory, and a maxmemory-policy that evicts,"
-                            + " such as allkeys-tinylfu)");
+                            + " such as volatile-cache)");
         }
         ServerWiring.follow(() -> apply(settings), List.of(settings.ssdDailyWrites, settings.ssdMinValue));
         state.keyspace().ssd(tier);

@@ -61,9 +61,11 @@ class UsesOfKeysTest {
 
     @Test
     void theDefaultPolicyAnswersWhoAsksForIdleTimes() throws IOException {
-        try (RunningServer server = new RunningServer(new StandingClock(), "maxmemory-policy allkeys-tinylfu");
+        try (RunningServer server = new RunningServer(new StandingClock(), "maxmemory-policy volatile-cache");
                 TestClient client = server.connect()) {
             client.ask("SET key value");
+            assertThat(client.ask("OBJECT IDLETIME key")).isEqualTo(":0");
+            client.ask("CONFIG SET maxmemory-policy allkeys-tinylfu");
             assertThat(client.ask("OBJECT IDLETIME key")).isEqualTo(":0");
             client.ask("CONFIG SET maxmemory-policy allkeys-lfu");
             assertThat(client.ask("OBJECT IDLETIME key")).startsWith("-ERR");

@@ -70,7 +70,7 @@ public final class MemcachedOptions {
         settings.put("port", "0");
         settings.put("save", "");
         settings.put("maxmemory", "64mb");
-        settings.put("maxmemory-policy", "allkeys-tinylfu");
+        settings.put("maxmemory-policy", "volatile-cache");
         settings.put("unixsocketperm", "700");
         int number = 0;
         for (String line : ConfigText.lines(file)) {

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Memory for data: its limit, eviction, and expiry. */
 public final class MemorySettings extends SettingGroup {
-    private static final List<String> UNASKED_POLICY = List.of("allkeys-tinylfu");
+    private static final List<String> UNASKED_POLICY = List.of("volatile-cache");
     private static final List<String> REDIS_POLICY = List.of("noeviction");
 
     public final NumberSetting maxMemory = memory(
@@ -29,8 +29,8 @@ public final class MemorySettings extends SettingGroup {
     public final ChoiceSetting maxMemoryPolicy = choice(
             used(
                     "maxmemory-policy",
-                    "Eviction policy. Torc's allkeys-tinylfu is recommended for caches, and is the default"
-                            + " if maxmemory is unset"),
+                    "Eviction policy. Torc's volatile-cache evicts cache entries and keeps queues, counters and locks."
+                            + " It is the default if maxmemory is unset"),
             "noeviction",
             "volatile-lru",
             "volatile-lfu",
@@ -42,7 +42,8 @@ public final class MemorySettings extends SettingGroup {
             "allkeys-random",
             "allkeys-lrm",
             "noeviction",
-            "allkeys-tinylfu");
+            "allkeys-tinylfu",
+            "volatile-cache");
 
     public final PatternsSetting sparedKeys = add(
             new PatternsSetting(own("maxmemory-spared-keys", "Key patterns that are never evicted: lock:* queue:*")));

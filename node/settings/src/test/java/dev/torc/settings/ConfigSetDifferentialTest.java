@@ -346,7 +346,7 @@ class ConfigSetDifferentialTest {
                                 "volatile-ttl",
                                 "volatile-ttl, volatile-lrm") // these two are newer than this test's Redis
                         .replace("allkeys-random", "allkeys-random, allkeys-lrm")
-                + ", allkeys-tinylfu";
+                + ", allkeys-tinylfu, volatile-cache";
         assertThat("-" + settings.set(List.of("maxmemory-policy", "x"), true)).isEqualTo(complaint);
         assertThat(settings.set(List.of("maxmemory-policy", "Allkeys-TinyLFU"), true))
                 .isNull();

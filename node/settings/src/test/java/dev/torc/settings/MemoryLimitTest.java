@@ -24,7 +24,7 @@ class MemoryLimitTest {
     void itIsShownAndEvictsButIsNotWrittenToTheFile() {
         Settings settings = start("port 7000");
         assertThat(shown(settings, "maxmemory")).isEqualTo(Long.toString(BYTES));
-        assertThat(shown(settings, "maxmemory-policy")).isEqualTo("allkeys-tinylfu");
+        assertThat(shown(settings, "maxmemory-policy")).isEqualTo("volatile-cache");
         assertThat(settings.rewrite("port 7000")).doesNotContain("maxmemory");
     }
 
@@ -49,6 +49,6 @@ class MemoryLimitTest {
     void aLimitThatIsSetLaterIsWrittenWithThePolicyThatHolds() {
         Settings settings = start("");
         assertThat(settings.set(List.of("maxmemory", "1gb"), true)).isNull();
-        assertThat(settings.rewrite("").lines()).contains("maxmemory 1gb", "maxmemory-policy allkeys-tinylfu");
+        assertThat(settings.rewrite("").lines()).contains("maxmemory 1gb", "maxmemory-policy volatile-cache");
     }
 }

@@ -23,7 +23,8 @@ public record InfoTotals(List<InfoReply> primaries) {
             keyspace_hits keyspace_misses pubsub_channels pubsub_patterns pubsubshard_channels tracking_total_keys
             tracking_total_items tracking_total_prefixes active_defrag_hits lock_waits""".split("\\s"));
 
-    private static final List<String> FROM_SPARING_TO_EVICTING = List.of("noeviction", "volatile", "allkeys");
+    private static final List<String> FROM_SPARING_TO_EVICTING =
+            List.of("noeviction", "volatile", "volatile-cache", "allkeys");
 
     /** Returns the values for the sections {@code memory} and {@code stats}. */
     public Map<String, Object> fields() {
@@ -60,7 +61,8 @@ public record InfoTotals(List<InfoReply> primaries) {
     }
 
     private static int evictsHowMuch(String policy) {
-        int rank = FROM_SPARING_TO_EVICTING.indexOf(policy.split("-", 2)[0]);
+        int rank = FROM_SPARING_TO_EVICTING.indexOf(
+                FROM_SPARING_TO_EVICTING.contains(policy) ? policy : policy.split("-", 2)[0]);
         return rank < 0 ? FROM_SPARING_TO_EVICTING.size() : rank;
     }
 

@@ -74,7 +74,7 @@ class NpmApplicationsTest {
 
     @Test
     void queuesOfBullMq(@TempDir Path home) throws Exception {
-        try (ProcessServer server = ProcessServer.torc("--maxmemory-policy", "noeviction")) {
+        try (ProcessServer server = ProcessServer.torc("--maxmemory-policy", "volatile-cache")) {
             assertWorks(run("queue.js", server.port()));
         }
         try (ThreeNodes nodes = new ThreeNodes()) {

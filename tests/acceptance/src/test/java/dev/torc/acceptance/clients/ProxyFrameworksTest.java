@@ -33,7 +33,7 @@ class ProxyFrameworksTest {
 
     @BeforeAll
     static void start() throws IOException {
-        nodes = new ThreeNodes("maxmemory-policy volatile-lru");
+        nodes = new ThreeNodes("maxmemory-policy volatile-cache");
         proxy = TestProxies.asking(nodes.port(0), 0, true);
     }
 
@@ -199,12 +199,14 @@ class ProxyFrameworksTest {
         try (ProxyServer other = nodes.proxy();
                 RespConnection client = new RespConnection("127.0.0.1", other.port());
                 RespConnection node = new RespConnection("127.0.0.1", nodes.port(1))) {
-            awaitPolicy(client, "volatile-lru");
+            awaitPolicy(client, "volatile-cache");
             try {
                 node.expect("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu");
                 awaitPolicy(client, "allkeys-lfu");
-            } finally {
                 node.expect("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+                awaitPolicy(client, "volatile-cache");
+            } finally {
+                node.expect("CONFIG", "SET", "maxmemory-policy", "volatile-cache");
             }
         }
     }

@@ -41,7 +41,7 @@ class SparedKeysTest {
     static List<String> policies() {
         return Effort.of(
                 List.of("allkeys-tinylfu"),
-                List.of("allkeys-tinylfu", "allkeys-lru", "allkeys-random", "volatile-ttl"));
+                List.of("allkeys-tinylfu", "volatile-cache", "allkeys-lru", "allkeys-random", "volatile-ttl"));
     }
 
     @ParameterizedTest

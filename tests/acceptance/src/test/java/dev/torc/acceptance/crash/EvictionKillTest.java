@@ -46,7 +46,7 @@ class EvictionKillTest {
     private volatile boolean stopped;
 
     static List<Arguments> settings() {
-        Arguments compressed = Arguments.of("allkeys-tinylfu", "forced");
+        Arguments compressed = Arguments.of("volatile-cache", "forced");
         return Effort.of(
                 List.of(compressed),
                 List.of(compressed, Arguments.of("allkeys-lru", "no"), Arguments.of("allkeys-tinylfu", "no")));

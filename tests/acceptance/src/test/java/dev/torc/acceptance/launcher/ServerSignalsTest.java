@@ -73,7 +73,9 @@ class ServerSignalsTest {
         Process process = start();
         try (BufferedReader log = process.inputReader(UTF_8)) {
             String start = logUpTo(log, "Ready to accept connections");
-            assertThat(start).contains("keys are evicted").contains("snapshots to " + directory.resolve("dump.rdb"));
+            assertThat(start)
+                    .contains("cache entries are evicted")
+                    .contains("snapshots to " + directory.resolve("dump.rdb"));
             try (RespConnection client = new RespConnection(HOST, port)) {
                 client.expect("SET", "key", "value");
                 Signals.send("HUP", process.pid());

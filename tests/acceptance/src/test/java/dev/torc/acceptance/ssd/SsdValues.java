@@ -34,7 +34,7 @@ public final class SsdValues {
                 "--maxmemory",
                 Integer.toString(MEMORY_BYTES),
                 "--maxmemory-policy",
-                "allkeys-tinylfu",
+                "volatile-cache",
                 "--ssd-dir",
                 directory,
                 "--ssd-size",

@@ -29,7 +29,7 @@ public final class PredictionOptions {
     @Option(
             names = "--maxmemory-policy",
             paramLabel = "NAME",
-            description = "with --ssd: the server's eviction policy (default: allkeys-tinylfu)")
+            description = "with --ssd: the server's eviction policy (default: volatile-cache)")
     private @Nullable String policy;
 
     /** Returns whether any of these options is given. */
@@ -57,7 +57,7 @@ public final class PredictionOptions {
             throw new UsageException(
                     "--maxmemory " + Quantity.written(memoryBytes) + " (expected: at least a thousandth of --ssd)");
         }
-        EvictionPolicy chosen = policy == null ? EvictionPolicy.ALLKEYS_TINYLFU : EvictionPolicy.byConfigName(policy);
+        EvictionPolicy chosen = policy == null ? EvictionPolicy.VOLATILE_CACHE : EvictionPolicy.byConfigName(policy);
         if (chosen == null || !chosen.evicts()) {
             throw new UsageException(
                     "--maxmemory-policy " + policy + " (expected: a policy that evicts, such as allkeys-lru)");

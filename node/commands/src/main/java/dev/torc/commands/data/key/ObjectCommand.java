@@ -83,14 +83,14 @@ public final class ObjectCommand {
         }
     }
 
-    /** OBJECT IDLETIME. The policy allkeys-tinylfu keeps no times: 0, since it is the default and clients ask. */
+    /** OBJECT IDLETIME. TinyLFU keeps no times: 0, since the default policy uses it and clients ask. */
     static void idleTime(Call call) {
         long record = find(call);
         if (record == 0) {
             return;
         }
         EvictionPolicy policy = call.keyspace().memory().evictionPolicy();
-        if (policy.countsFrequency() && policy != EvictionPolicy.ALLKEYS_TINYLFU) {
+        if (policy.countsFrequency() && !policy.usesTinyLfu()) {
             throw new CommandException(KeyErrors.IDLETIME_NEEDS_LRU);
         }
         Key key = call.key();
