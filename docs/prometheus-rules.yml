@@ -106,6 +106,36 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its memory, and will refuse writes"
 
+      - alert: TorcOutOfMemory
+        expr: torc_out_of_memory == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} refuses writes because nothing can be evicted. Largest:
+            {{- range printf "torc_largest_keys_bytes{instance='%s'}" $labels.instance | query | sortByLabel "keys" }}
+            {{ .Labels.keys }}{{ else }} see TORC BIGKEYS{{ end }}
+
+      - alert: TorcStateDisplacesCache
+        expr: torc_state_memory_ratio >= 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Keys that are never evicted use {{ $value | humanizePercentage }} of the memory of {{ $labels.instance }}:
+            {{- range printf "torc_largest_keys_bytes{class='state',instance='%s'}" $labels.instance | query | sortByLabel "keys" }}
+            {{ .Labels.keys }}{{ end }}
+
+      - alert: TorcShortLivedStateHigh
+        expr: torc_short_lived_bytes / (torc_short_lived_share_bytes > 0) >= 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Locks and rate limits on {{ $labels.instance }} may be evicted, because their class has filled its share:
+            {{- range printf "torc_largest_keys_bytes{class='short_lived',instance='%s'}" $labels.instance | query | sortByLabel "keys" }}
+            {{ .Labels.keys }}{{ end }}
+
       - alert: TorcNetworkMemoryFull
         expr: torc_network_memory_bytes / (torc_network_memory_max_bytes > 0) > 0.8
         for: 5m

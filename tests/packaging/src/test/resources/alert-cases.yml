@@ -218,6 +218,42 @@ tests:
           - exp_labels: {severity: critical, job: j, instance: a}
             exp_annotations: {summary: "a cannot write its journal: check its log and free disk space"}
 
+  - name: state displaces the cache
+    interval: 1m
+    input_series:
+      - {series: 'torc_state_memory_ratio{job="j", instance="a"}', values: '0.4x9 0.6x9 1x9'}
+      - {series: 'torc_out_of_memory{job="j", instance="a"}', values: '0x19 1x9'}
+      - {series: 'torc_out_of_memory{job="j", instance="noeviction"}', values: '0x19 1x9'}
+      - {series: 'torc_short_lived_bytes{job="j", instance="b"}', values: '10x9 100x19'}
+      - {series: 'torc_short_lived_share_bytes{job="j", instance="b"}', values: '100x29'}
+      - {series: 'torc_short_lived_bytes{job="j", instance="unlimited"}', values: '100x29'}
+      - {series: 'torc_short_lived_share_bytes{job="j", instance="unlimited"}', values: '0x29'}
+      - {series: 'torc_largest_keys_bytes{job="j", instance="a", class="state", keys="queue:mail"}', values: '_x10 9x19'}
+      - {series: 'torc_largest_keys_bytes{job="j", instance="a", class="state", keys="job:*"}', values: '_x10 5x19'}
+      - {series: 'torc_largest_keys_bytes{job="j", instance="b", class="short_lived", keys="rate:*"}', values: '_x10 5x19'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: TorcStateDisplacesCache}
+      - {eval_time: 9m, alertname: TorcShortLivedStateHigh}
+      - {eval_time: 18m, alertname: TorcOutOfMemory}
+      - eval_time: 18m
+        alertname: TorcStateDisplacesCache
+        exp_alerts:
+          - exp_labels: {severity: warning, job: j, instance: a}
+            exp_annotations: {summary: "Keys that are never evicted use 60% of the memory of a: job:* queue:mail"}
+      - eval_time: 18m
+        alertname: TorcShortLivedStateHigh
+        exp_alerts:
+          - exp_labels: {severity: warning, job: j, instance: b}
+            exp_annotations:
+              summary: "Locks and rate limits on b may be evicted, because their class has filled its share: rate:*"
+      - eval_time: 25m
+        alertname: TorcOutOfMemory
+        exp_alerts:
+          - exp_labels: {severity: critical, job: j, instance: a}
+            exp_annotations: {summary: "a refuses writes because nothing can be evicted. Largest: job:* queue:mail"}
+          - exp_labels: {severity: critical, job: j, instance: noeviction}
+            exp_annotations: {summary: "noeviction refuses writes because nothing can be evicted. Largest: see TORC BIGKEYS"}
+
   - name: hits and load
     interval: 1m
     input_series:

@@ -25,20 +25,31 @@ import org.jspecify.annotations.Nullable;
  * @param values the values in force, by name
  * @param clusterWide the cluster's values as the node knows them; null if it is too old for them
  * @param capacityBytes 0 unless Torc chooses the node's {@code maxmemory}
+ * @param info the sections server, memory and eviction
  */
 record NodeSettings(
         Node node,
         Map<String, String> values,
         @Nullable Map<String, String> clusterWide,
         long capacityBytes,
-        long usedBytes) {
+        long usedBytes,
+        InfoReply info) {
     static final String MAXMEMORY = "maxmemory";
     private static final int ANSWER_MS = 3_000;
+
+    NodeSettings(
+            Node node,
+            Map<String, String> values,
+            @Nullable Map<String, String> clusterWide,
+            long capacityBytes,
+            long usedBytes) {
+        this(node, values, clusterWide, capacityBytes, usedBytes, new InfoReply(Map.of()));
+    }
 
     /** Reads the named settings, the cluster-wide ones and {@code maxmemory}. */
     static NodeSettings read(Node node, NodeAccess access, Collection<String> names) throws IOException {
         try (NodeClient client = access.connect(node, ANSWER_MS)) {
-            InfoReply info = client.info("server", "memory");
+            InfoReply info = client.info("server", "memory", "eviction");
             Map<String, String> clusterWide = info.number("torc_format_level") < FormatLevel.CLUSTER_SETTINGS
                     ? null
                     : pairs(client.call("TORC", "CONFIG", "GET"));
@@ -52,7 +63,8 @@ record NodeSettings(
                     pairs(client.ask(words.toArray())),
                     clusterWide,
                     info.number("maxmemory_capacity"),
-                    info.number("used_memory"));
+                    info.number("used_memory"),
+                    info);
         }
     }
 

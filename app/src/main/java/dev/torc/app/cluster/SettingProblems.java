@@ -2,6 +2,7 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.settings.ClusterScope;
 import dev.torc.settings.Settings;
 import dev.torc.settings.ShardLimit;
@@ -9,12 +10,14 @@ import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.VisibleText;
 import dev.torc.topology.Finding;
+import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds what would make a shard behave differently after a failover: unequal settings, and nodes that are too small.
- * Also finds a shard whose settings make it refuse writes.
+ * Also finds a shard that is running out of memory.
  */
 final class SettingProblems {
     private record Problem(String kind, String shard, String setting, String message, String remedy) {}
@@ -35,7 +38,7 @@ final class SettingProblems {
     private static final double NEARLY_FULL = 0.98;
 
     private final List<Problem> problems = new ArrayList<>();
-    private final List<Finding> smallNodes = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
     private final Map<String, String> clusterWide;
     private final List<NodeSettings> nodes;
 
@@ -88,7 +91,7 @@ final class SettingProblems {
                     "Upgrade it."));
         }
         if (member.isTooSmall()) {
-            smallNodes.add(new Finding(Finding.Kind.SMALL_NODE, address, shard.id(), 0));
+            findings.add(new Finding(Finding.Kind.SMALL_NODE, address, shard.id(), 0));
             problems.add(new Problem(
                     "TOO_SMALL",
                     shard.id(),
@@ -114,6 +117,7 @@ final class SettingProblems {
         if ("noeviction".equals(primary.values().get(POLICY))
                 && primary.limitBytes() > 0
                 && primary.usedBytes() >= NEARLY_FULL * (double) primary.limitBytes()) {
+            findings.add(new Finding(Finding.Kind.OUT_OF_MEMORY, primary.node().address(), shard.id(), 0));
             problems.add(new Problem(
                     "FULL",
                     shard.id(),
@@ -121,7 +125,26 @@ final class SettingProblems {
                     "memory is full or nearly so. Writes that do not fit get OOM, because " + POLICY
                             + " is noeviction.",
                     "Delete keys, turn on compression, or give every node more memory."));
+        } else if (!primary.info().text("eviction_warning").isEmpty()) {
+            checkEviction(shard, primary.node(), primary.info());
         }
+    }
+
+    /** Short-lived state above its share leaves the shard ok, because it is normal for caches that fill with SET NX. */
+    private void checkEviction(Shard shard, Node primary, InfoReply info) {
+        String status = info.text("eviction_status");
+        String keys = info.text("eviction_largest_keys");
+        if (status.equals("out_of_memory")) {
+            findings.add(new Finding(Finding.Kind.OUT_OF_MEMORY, primary.address(), shard.id(), 0));
+        } else if (status.equals("state_high")) {
+            findings.add(new Finding(Finding.Kind.LOW_MEMORY, primary.address(), shard.id(), 0));
+        }
+        problems.add(new Problem(
+                status.equals("out_of_memory") ? "FULL" : status.toUpperCase(Locale.ROOT),
+                shard.id(),
+                POLICY,
+                VisibleText.of(info.text("eviction_warning") + (keys.isEmpty() ? "" : " Largest: " + keys + ".")),
+                VisibleText.of(info.text("eviction_remedy"))));
     }
 
     /** Names a node that keeps another from using a quarter or more of its capacity. */
@@ -179,7 +202,11 @@ final class SettingProblems {
             return "Give the nodes one value in " + ClusterScope.OWN_CONFIGURATION + ".";
         }
         // Defaults differ between versions, and a command that is run after the upgrade would pin the old one.
-        return nodes.stream().anyMatch(node -> node.clusterWide() == null)
+        long levels = nodes.stream()
+                .map(node -> node.info().number("torc_format_level"))
+                .distinct()
+                .count();
+        return levels > 1 || nodes.stream().anyMatch(node -> node.clusterWide() == null)
                 ? "Finish the upgrade, and check again: some nodes run an older version of Torc."
                 : "To use one value on all nodes: " + command(name, wanted);
     }
@@ -193,9 +220,9 @@ final class SettingProblems {
         return value.matches("[\\w.:%-]+") ? value : "'" + VisibleText.of(value).replace("'", "'\\''") + "'";
     }
 
-    /** Marks the shards that have a node which is too small as at risk. */
+    /** Marks the shards that have a node which is too small, or that are running out of memory. */
     ClusterReport amend(ClusterReport report) {
-        return report.with(smallNodes);
+        return report.with(findings);
     }
 
     List<NodeSettings> nodes() {

@@ -103,6 +103,39 @@ class TryClusterTest {
         }
     }
 
+    @Test
+    void theStatusNamesABacklogBeforeAndAfterItStopsTheWrites() throws IOException {
+        TryPlan plan = TryPlan.of(1, 1, 0, FreePort.forTryCluster(2), directory);
+        try (TryCluster _ = TryCluster.start(plan, false, news -> {});
+                ClusterObserver observer = ManagerAccess.observe(plan)) {
+            Node first = awaitComplete(observer);
+            String managers = "--managers=" + plan.managers().connectString();
+            run("config", "set", "maxmemory", "4mb", managers);
+            String job = "j".repeat(50_000);
+            for (int i = 0; i < 50; i++) {
+                assertThat(ask(first, "LPUSH", "queue:mail", job)).startsWith(":");
+            }
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(run("status", managers))
+                            .containsPattern("shard-1 +low memory")
+                            .contains("Largest: queue:mail"));
+
+            observer.request("shard-1", new Request(Kind.FAILOVER, ""));
+            assertThat(observer.awaitRequest("shard-1", PATIENCE.toNanos())).isTrue();
+            Node second = awaitComplete(observer);
+            for (int i = 0; i < 50; i++) {
+                ask(second, "LPUSH", "queue:mail", job);
+            }
+            assertThat(ask(second, "SET", "page", job)).startsWith("-OOM ");
+            assertThat(run("status", managers))
+                    .containsPattern("shard-1 +out of memory")
+                    .contains("Writes get OOM");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(run("status", "--json", managers))
+                            .contains("\"state\": \"OUT_OF_MEMORY\"", "\"complete\": false", "Largest: queue:mail"));
+        }
+    }
+
     private static void configure(String servers, Node replica, Node primary) throws IOException {
         String managers = "--managers=" + servers;
         assertThat(run("status", "--json", managers)).contains("\"settingProblems\": []");
@@ -110,7 +143,7 @@ class TryClusterTest {
                 .isEqualTo("+OK");
         assertThat(run("status", managers))
                 .contains(
-                        "allkeys-tinylfu on " + replica.address(),
+                        "volatile-cache on " + replica.address(),
                         "torc cluster config set maxmemory-policy noeviction");
         assertThat(run("config", "set", "maxmemory-policy", "noeviction", managers))
                 .contains(replica.address(), primary.address());

@@ -72,6 +72,10 @@ public record ClusterReport(
     public enum ShardState {
         /** All of the configured redundancy is available. */
         OK,
+        /** Like {@link #OK}, but keys that are never evicted use so much memory that they displace the cache. */
+        LOW_MEMORY,
+        /** The shard's memory is full and nothing can be evicted, so writes get OOM. */
+        OUT_OF_MEMORY,
         /** The shard is served, but a replica, a manager or a link is missing, or a node has another cluster's data. */
         AT_RISK,
         /** The shard's primary refuses writes or cannot acknowledge them. */
@@ -113,11 +117,22 @@ public record ClusterReport(
         boolean isAtRisk = !missingManagers.isEmpty()
                 || !findings(Finding.Kind.MANAGER_LINK).isEmpty()
                 || !findings(Finding.Kind.UNUSED_MACHINES).isEmpty()
-                || findings(Finding.Kind.SMALL_NODE).stream()
-                        .anyMatch(each -> each.target().equals(shard.id()))
+                || has(shard, Finding.Kind.SMALL_NODE)
                 || !foreignNodes().isEmpty()
                 || brokenReplicaLinks(shard).findAny().isPresent();
-        return ofNodes == ShardState.OK && isAtRisk ? ShardState.AT_RISK : ofNodes;
+        if ((ofNodes == ShardState.OK || ofNodes == ShardState.AT_RISK) && has(shard, Finding.Kind.OUT_OF_MEMORY)) {
+            return ShardState.OUT_OF_MEMORY;
+        }
+        if (ofNodes != ShardState.OK) {
+            return ofNodes;
+        }
+        return isAtRisk
+                ? ShardState.AT_RISK
+                : has(shard, Finding.Kind.LOW_MEMORY) ? ShardState.LOW_MEMORY : ShardState.OK;
+    }
+
+    private boolean has(Shard shard, Finding.Kind kind) {
+        return findings(kind).stream().anyMatch(each -> each.target().equals(shard.id()));
     }
 
     public ClusterReport with(List<Finding> more) {
@@ -228,7 +243,10 @@ public record ClusterReport(
 
     /** Returns whether all configured replicas and managers work, as do the links that a failover would need. */
     public boolean isComplete() {
-        return topology.isFormed() && topology.shards().stream().allMatch(shard -> state(shard) == ShardState.OK);
+        return topology.isFormed()
+                && topology.shards().stream()
+                        .map(this::state)
+                        .allMatch(state -> state == ShardState.OK || state == ShardState.LOW_MEMORY);
     }
 
     /**

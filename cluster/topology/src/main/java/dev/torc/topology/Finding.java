@@ -29,7 +29,11 @@ public record Finding(Kind kind, String source, String target, int port) {
         /** The cluster does not use all of its machines yet. Only tools find this, so it is never published. */
         UNUSED_MACHINES,
         /** A node cannot hold its shard, which is the target. This is never published either. */
-        SMALL_NODE
+        SMALL_NODE,
+        /** State is displacing the cache of the target shard. Never published. */
+        LOW_MEMORY,
+        /** Writes to the target shard get OOM. Never published. */
+        OUT_OF_MEMORY
     }
 
     public static Finding aboutSelf(Kind kind, String address) {

@@ -159,6 +159,18 @@ final class InfoMetrics {
 
     /** Fields that Redis lacks. Their metrics begin with {@code torc_}. */
     private static final List<Field> OWN_FIELDS = List.of(
+            gauge("cache_entry_keys", "cache_entry_keys", "Keys that are cache entries"),
+            gauge("cache_entry_bytes", "cache_entry_bytes", "Bytes of cache entries"),
+            gauge("short_lived_keys", "short_lived_keys", "Locks, rate limits and other short-lived state"),
+            gauge("short_lived_bytes", "short_lived_bytes", "Bytes of short-lived state"),
+            gauge(
+                    "short_lived_share_bytes",
+                    "short_lived_share_bytes",
+                    "Bytes of short-lived state that are safe from eviction"),
+            counter("short_lived_evicted_keys", "short_lived_evicted_keys_total", "Short-lived keys evicted"),
+            gauge("state_keys", "state_keys", "Queues, counters and other keys that are never evicted"),
+            gauge("state_bytes", "state_bytes", "Bytes of state"),
+            gauge("state_memory_ratio", "state_memory_ratio", "Fraction of maxmemory that state uses"),
             gauge("ssd_size_bytes", "ssd_size_bytes", "Space for values on the SSD"),
             gauge("ssd_keys", "ssd_keys", "Keys whose value is on the SSD only"),
             gauge("ssd_value_bytes", "ssd_value_bytes", "Bytes of values that are on the SSD only"),

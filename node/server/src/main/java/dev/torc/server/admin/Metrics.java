@@ -15,6 +15,7 @@ import dev.torc.commands.feature.stats.CommandLog;
 import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.CommandTimings.Phase;
+import dev.torc.commands.feature.stats.EvictionWatch;
 import dev.torc.commands.feature.stats.LatencyBuckets;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.LoopStats;
@@ -71,6 +72,7 @@ final class Metrics {
         slowLog(out);
         events(out);
         memory(out);
+        eviction(nowMs, out);
         CurveMetrics.write(server.keyspace().curve().curve(), out);
         replication(out);
         regions(nowMs, out);
@@ -328,6 +330,25 @@ final class Metrics {
                     one.budgetLeft(),
                     label);
         }
+    }
+
+    private void eviction(long nowMs, Exposition out) {
+        out.gauge(
+                "torc_out_of_memory",
+                "Whether writes get OOM because nothing can be evicted",
+                server.keyspace().memory().isExhausted(nowMs) ? 1 : 0);
+        EvictionWatch.of(server)
+                .largest()
+                .forEach((keyClass, groups) -> groups.forEach(group -> out.gauge(
+                        "torc_largest_keys_bytes",
+                        "Bytes of the largest keys and prefixes of a class that uses too much memory",
+                        group.bytes(),
+                        "class",
+                        keyClass.name().toLowerCase(Locale.ROOT),
+                        "db",
+                        "db" + group.db(),
+                        "keys",
+                        group.name())));
     }
 
     private void memory(Exposition out) {

@@ -6,6 +6,7 @@ import dev.torc.commands.feature.caching.TagLosses;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.StampTidying;
 import dev.torc.commands.feature.stats.Activity;
+import dev.torc.commands.feature.stats.EvictionWatch;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.store.Keyspace;
@@ -58,6 +59,7 @@ final class Housekeeping implements LoopTask {
     private final Leases leases;
     private final PatternInvalidations patterns;
     private final TagLosses tagLosses;
+    private final EvictionWatch evictionWatch;
     private final StampTidying stamps;
     private final Activity activity;
     private final LatencyMonitor latencies;
@@ -81,6 +83,7 @@ final class Housekeeping implements LoopTask {
         this.leases = Leases.of(context.server);
         this.patterns = PatternInvalidations.of(context.server);
         this.tagLosses = new TagLosses(context.server);
+        this.evictionWatch = EvictionWatch.of(context.server);
         this.stamps = LocalRegion.of(context.server).tidying();
         this.activity = Activity.of(context.server);
         this.latencies = LatencyMonitor.of(context.server);
@@ -147,6 +150,7 @@ final class Housekeeping implements LoopTask {
         more |= first == 0 && patterns.run(nowMs);
         more |= first == 0 && keyspace.invalidations().tidy(nowMs);
         more |= first == 0 && stamps.run(nowMs);
+        more |= first == 0 && evictionWatch.run(nowNs, nowMs);
         long end = nowNs + SLICE_NS;
         int partitions = keyspace.partitions();
         int visited = 0;

@@ -101,6 +101,7 @@ record ClusterJson(Watcher.View view, ManagerView managers, Predicate<Node> show
         NodeWatch primary = primary(shard);
         if (primary != null) {
             addCause(shard.nodes().getFirst().node(), primary, figures, data);
+            addMemoryWarning(shard.nodes().getFirst().node(), new InfoReply(primary.info()), data);
         }
         if (since != null) {
             data.put(
@@ -111,6 +112,18 @@ record ClusterJson(Watcher.View view, ManagerView managers, Predicate<Node> show
         }
         data.put("nodes", shard.nodes().stream().map(one -> node(one, primary)).toList());
         return data;
+    }
+
+    private void addMemoryWarning(Node node, InfoReply info, Map<String, Object> data) {
+        if (!info.text("eviction_warning").isEmpty()) {
+            data.put(
+                    "memoryWarning",
+                    Map.of(
+                            "status", info.text("eviction_status"),
+                            "message", info.text("eviction_warning"),
+                            "remedy", info.text("eviction_remedy"),
+                            "keys", showsKeys.test(node) ? info.text("eviction_largest_keys") : ""));
+        }
     }
 
     private void addCause(Node node, NodeWatch primary, @Nullable Figures figures, Map<String, Object> data) {

@@ -22,8 +22,17 @@ final class NodeWatch implements AutoCloseable {
     private static final String HOT_KEYS = "8";
 
     /** Only sections that cost little: this runs every two seconds. */
-    private static final byte[][] INFO =
-            words("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives", "regions");
+    private static final byte[][] INFO = words(
+            "INFO",
+            "server",
+            "clients",
+            "memory",
+            "eviction",
+            "stats",
+            "replication",
+            "keyspace",
+            "objectives",
+            "regions");
 
     /**
      * An entry of TORC HOTKEYS or TORC BIGKEYS.

@@ -74,6 +74,11 @@ function news(state, session) {
               `${percent(shard.fuller.value)} of its memory is used, elsewhere ${percent(shard.fuller.others)}.`),
           helpFor(shard, state, session)));
     }
+    if (shard.memoryWarning) {
+      const {status, message, keys, remedy} = shard.memoryWarning;
+      notices.push(h('div', {class: `notice ${status === 'out_of_memory' ? 'bad' : 'warm'}`}, h('div', {},
+          h('strong', {}, `${shard.id}: ${message} `), keys ? `Largest: ${keys}. ` : '', remedy)));
+    }
     const down = shard.nodes.filter(node => node.health === 'failed');
     if (down.length) {
       notices.push(h('div', {class: 'notice bad'}, h('div', {},

@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.hosting.HostedSessions;
+import dev.torc.commands.feature.users.Users;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class InfoCommand {
             new Section("latencystats", false, CommandSections::latencyStats),
             new Section("cluster", true, RestingSections::cluster),
             new Section("regions", true, RegionsSection::regions),
+            new Section("eviction", true, EvictionSection::eviction),
             new Section("ssd", true, SsdSection::ssd),
             new Section("compression", true, CompressionSection::compression),
             new Section("tags", true, TagsSection::tags),
@@ -50,6 +52,7 @@ public final class InfoCommand {
             "errorstats",
             "latencystats",
             "regions",
+            "eviction",
             "ssd",
             "compression",
             "tags",
@@ -73,7 +76,11 @@ public final class InfoCommand {
         InfoText out = call.client().hosted() == null
                 ? new InfoText()
                 : new InfoText(Map.of("redis_mode", "standalone", "cluster_enabled", 0));
-        InfoSource now = new InfoSource(call.server(), call.nowMs(), ProxyConnections.includes(call.client()));
+        InfoSource now = new InfoSource(
+                call.server(),
+                call.nowMs(),
+                ProxyConnections.includes(call.client()),
+                () -> Users.of(call.server()).mayRunOnAllKeys(call.client(), "info"));
         String text = read(SECTIONS, now, wanted, out).toString();
         if (call.client().hosted() != null) {
             HostedSessions sessions = HostedSessions.of(call.server());
@@ -102,7 +109,7 @@ public final class InfoCommand {
 
     /** Returns all fields of all sections. */
     public static InfoText all(ServerState server, long nowMs) {
-        return read(SECTIONS, new InfoSource(server, nowMs, false), Set.of("all"), new InfoText());
+        return read(SECTIONS, new InfoSource(server, nowMs, false, () -> false), Set.of("all"), new InfoText());
     }
 
     /**
@@ -115,7 +122,7 @@ public final class InfoCommand {
                 .filter(section -> !OF_KEYS.contains(section.name))
                 .map(section -> section.name.equals("server") ? SERVER_OF_PROXY : section)
                 .toList();
-        return read(sections, new InfoSource(server, server.wallMs(), false), wanted, new InfoText(own));
+        return read(sections, new InfoSource(server, server.wallMs(), false, () -> false), wanted, new InfoText(own));
     }
 
     private static InfoText read(List<Section> sections, InfoSource now, Set<String> wanted, InfoText out) {
