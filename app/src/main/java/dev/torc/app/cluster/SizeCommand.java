@@ -154,30 +154,38 @@ final class SizeCommand extends ClusterCommand.Looking {
 
     private void checkRoom(ClusterReport report, Size size) throws IOException {
         Topology topology = report.topology();
-        if (mayEvict || size.shards() >= Resizing.staying(topology).size()) {
+        if (size.shards() >= Resizing.staying(topology).size()) {
             return;
         }
+        List<String> leaving = Resizing.keep(topology, size, report.places()).shards().stream()
+                .filter(shard -> shard.weight() == 0)
+                .map(Shard::id)
+                .toList();
+        ShardLoad full = Room.lacking(loads(report), leaving).orElse(null);
+        if (full != null) {
+            throw new IOException((mayEvict ? "state, which is never evicted," : "the data") + " does not fit into "
+                    + Plural.grouped(size.shards(), "shard") + ": "
+                    + full.shard() + " would hold " + Quantity.written(full.usedBytes()) + " (expected: up to "
+                    + Math.round(100 * Room.USABLE) + "% of its maxmemory, " + Quantity.written(full.maxBytes())
+                    + "). Nothing was changed. Give the nodes more memory first"
+                    + (mayEvict ? "" : ", or let them evict keys: --evict"));
+        }
+    }
+
+    /** Returns the data that must fit: with {@code --evict}, only state. */
+    private List<ShardLoad> loads(ClusterReport report) throws IOException {
+        LoadMeter meter = new LoadMeter(access.nodes());
         List<ShardLoad> loads = new ArrayList<>();
-        for (Reading reading : new LoadMeter(access.nodes()).look(ShownLoad.sources(report))) {
+        for (Reading reading : meter.look(ShownLoad.sources(report))) {
             ShardLoad load = reading.load();
             if (load == null) {
                 throw new IOException(
                         "the memory of " + reading.source().shard().id() + " is not known (" + reading.problem()
                                 + "), so nothing was changed. See torc cluster status");
             }
-            loads.add(load);
+            loads.add(mayEvict ? meter.state(reading.source()) : load);
         }
-        List<String> leaving = Resizing.keep(topology, size, report.places()).shards().stream()
-                .filter(shard -> shard.weight() == 0)
-                .map(Shard::id)
-                .toList();
-        ShardLoad full = Room.lacking(loads, leaving).orElse(null);
-        if (full != null) {
-            throw new IOException("the data does not fit into " + Plural.grouped(size.shards(), "shard") + ": "
-                    + full.shard() + " would hold " + Quantity.written(full.usedBytes()) + " (expected: up to "
-                    + Math.round(100 * Room.USABLE) + "% of its maxmemory, " + Quantity.written(full.maxBytes())
-                    + "). Nothing was changed. Give the nodes more memory first, or let them evict keys: --evict");
-        }
+        return loads;
     }
 
     private static boolean isCurrent(Size size, ClusterReport report) {

@@ -74,6 +74,13 @@ public final class LoadMeter {
         return Work.together(shards, this::look, () -> {});
     }
 
+    /** Returns how much state a shard holds. Under other policies than volatile-cache it has none, and no limit. */
+    public ShardLoad state(Source source) throws IOException {
+        try (NodeClient client = access.connect(source.primary(), ANSWER_MS)) {
+            return state(source, info(client), 0);
+        }
+    }
+
     private Reading look(Source source) {
         try (NodeClient client = access.connect(source.primary(), ANSWER_MS)) {
             long startNanos = System.nanoTime();
@@ -88,6 +95,9 @@ public final class LoadMeter {
     }
 
     private static ShardLoad load(Source source, InfoReply info, double operations, boolean isFullWhenEvicting) {
+        if (!isFullWhenEvicting && keepsState(info)) {
+            return state(source, info, operations);
+        }
         boolean counts = isFullWhenEvicting || info.text("maxmemory_policy").equals("noeviction");
         return new ShardLoad(
                 source.shard().id(),
@@ -95,6 +105,19 @@ public final class LoadMeter {
                 operations,
                 info.number("used_memory"),
                 counts ? info.number("maxmemory") : 0);
+    }
+
+    private static ShardLoad state(Source source, InfoReply info, double operations) {
+        return new ShardLoad(
+                source.shard().id(),
+                source.shard().weight(),
+                operations,
+                info.number("state_bytes"),
+                keepsState(info) ? info.number("maxmemory") : 0);
+    }
+
+    private static boolean keepsState(InfoReply info) {
+        return info.text("maxmemory_policy").equals("volatile-cache");
     }
 
     /** Returns how many commands on data the node has run since its start. */
@@ -118,7 +141,8 @@ public final class LoadMeter {
     /**
      * The load over a measured time.
      *
-     * @param shards in the order asked for; a shard that evicts counts as one without a memory limit
+     * @param shards in the order asked for; under volatile-cache only state counts as used memory, and a shard that
+     *     evicts by another policy counts as one without a memory limit
      * @param bySlot operations in a second
      */
     public record Measured(List<ShardLoad> shards, double[] bySlot) {}

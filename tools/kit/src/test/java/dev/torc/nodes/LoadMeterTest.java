@@ -99,6 +99,28 @@ class LoadMeterTest {
     }
 
     @Test
+    void onlyStateLimitsWhatAnEvictingShardCanTake() throws IOException {
+        try (LocalServers servers = new LocalServers(directory)) {
+            Node node = servers.start("maxmemory 4mb", "maxmemory-policy volatile-cache");
+            LocalServers.ask(node, "SET", "page", "p".repeat(500_000));
+            LocalServers.ask(node, "LPUSH", "queue", "j".repeat(100_000));
+            LoadMeter meter = new LoadMeter(LocalServers.ACCESS);
+            Source source = source("shard-1", node);
+
+            assertThat(List.of(
+                            meter.state(source),
+                            meter.measure(List.of(source), 1).shards().getFirst()))
+                    .allSatisfy(load -> {
+                        assertThat(load.usedBytes()).isBetween(100_000L, 200_000L);
+                        assertThat(load.maxBytes()).isEqualTo(4 << 20);
+                    });
+
+            LocalServers.ask(node, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+            assertThat(meter.state(source).maxBytes()).isZero();
+        }
+    }
+
+    @Test
     void saysWhyANodeGivesNoFigures() throws IOException {
         Node nobody = new Node("1".repeat(40), 1, "127.0.0.1", 1, 0, "", "");
         assertThat(new LoadMeter(LocalServers.ACCESS).look(List.of(source("shard-1", nobody))))
