@@ -53,6 +53,7 @@ nav:
       - Store:
           - Persistence: persistence.md
           - Backups: backups.md
+          - Eviction: eviction.md
           - Compression: compression.md
           - SSD tier: ssd.md
           - Capacity planning: scale.md
