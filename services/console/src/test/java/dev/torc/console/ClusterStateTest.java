@@ -97,6 +97,23 @@ class ClusterStateTest {
     }
 
     @Test
+    void aMemoryWarningNamesKeysOnlyToUsersOfAllKeys() throws Exception {
+        console.ask("CONFIG", "SET", "maxmemory", "4mb", "maxmemory-policy", "volatile-cache");
+        for (int i = 0; i < 50; i++) {
+            console.ask("LPUSH", "queue:mail", "j".repeat(50_000));
+        }
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(String.valueOf(server("").get("memoryWarning")))
+                        .contains("state_high", "queue:mail"));
+
+        console.setUser("ann", "~shop:* +@all");
+        assertThat(console.as(RunningConsole.basic("ann", "secret"), "GET", "/v1/cluster", "")
+                        .body())
+                .contains("state_high")
+                .doesNotContain("queue:mail");
+    }
+
+    @Test
     void objectivesComeWithTheirErrorBudget() throws Exception {
         console.ask("CONFIG", "SET", "objectives", "hit-ratio 50");
         console.ask("SET", "k", "v");

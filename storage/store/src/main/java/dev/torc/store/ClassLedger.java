@@ -194,6 +194,11 @@ final class ClassLedger {
         return keepsState;
     }
 
+    /** Returns the number of keys that the policy keeps as state. TinyLFU's tables and clocks do not count them. */
+    long keptKeys() {
+        return keepsState ? total.keys(KeyClass.STATE) : 0;
+    }
+
     /** Whether so many bytes have moved between classes since {@link #published}, perhaps at a constant sum. */
     boolean hasShifted(long bytes) {
         return keepsState

@@ -22,7 +22,15 @@ public final class KeyCensus {
      * @param name a key, or a prefix followed by {@code *}. It is shortened, and bytes other than printable ASCII are
      *     written as {@code %XX}
      */
-    public record Group(int db, String name, long bytes) {}
+    public record Group(int db, String name, long bytes) {
+        private static final Pattern WORDS = Pattern.compile("([A-Za-z]{0,20}[:_./{}-])*([A-Za-z]{1,20}\\*?$)?");
+
+        /** Returns the name up to its first identifier, such as a number, a token or an email address. */
+        public String leadingWords() {
+            Matcher words = WORDS.matcher(name);
+            return !words.lookingAt() || words.end() == name.length() ? name : words.group() + "*";
+        }
+    }
 
     private record Name(int db, String text) {}
 

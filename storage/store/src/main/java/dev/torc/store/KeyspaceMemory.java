@@ -396,9 +396,8 @@ public final class KeyspaceMemory {
      */
     public boolean prepareEviction(Partition partition) {
         double full = (double) used.get() / Math.max(1, maxmemory);
-        if (full < NEARLY_FULL
-                || full >= 1
-                || !partition.evictor().prepare((long) (partition.databases.size() / full))) {
+        long candidates = partition.databases.size() - partition.classes.keptKeys();
+        if (full < NEARLY_FULL || full >= 1 || !partition.evictor().prepare((long) (candidates / full))) {
             return false;
         }
         partition.memory().publishNow();

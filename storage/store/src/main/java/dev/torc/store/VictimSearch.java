@@ -157,8 +157,7 @@ final class VictimSearch {
         lost = 0;
         eligibleSeen = 0;
         roundMs = nowMs;
-        long stateKeys = keepsState ? partition.classes.total.keys(KeyClass.STATE) : 0;
-        evictor.begin(nowMs, databases.size() - stateKeys, tier != null);
+        evictor.begin(nowMs, databases.size() - partition.classes.keptKeys(), tier != null);
         if (databases.index(lastDb) instanceof Index likely) {
             ahead.run(likely);
         }

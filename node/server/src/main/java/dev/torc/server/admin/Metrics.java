@@ -23,9 +23,13 @@ import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Heap;
+import dev.torc.store.KeyCensus.Group;
+import dev.torc.store.KeyClass;
 import dev.torc.store.Keyspace;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -337,18 +341,24 @@ final class Metrics {
                 "torc_out_of_memory",
                 "Whether writes get OOM because nothing can be evicted",
                 server.keyspace().memory().isExhausted(nowMs) ? 1 : 0);
-        EvictionWatch.of(server)
-                .largest()
-                .forEach((keyClass, groups) -> groups.forEach(group -> out.gauge(
-                        "torc_largest_keys_bytes",
-                        "Bytes of the largest keys and prefixes of a class that uses too much memory",
-                        group.bytes(),
-                        "class",
-                        keyClass.name().toLowerCase(Locale.ROOT),
-                        "db",
-                        "db" + group.db(),
-                        "keys",
-                        group.name())));
+        EvictionWatch.of(server).largest().forEach((keyClass, groups) -> largestKeys(keyClass, groups, out));
+    }
+
+    /** A scraper is no ACL user, so the labels omit identifiers. */
+    private static void largestKeys(KeyClass keyClass, List<Group> groups, Exposition out) {
+        Map<List<String>, Long> bytesByLabels = new LinkedHashMap<>();
+        groups.forEach(group ->
+                bytesByLabels.merge(List.of("db" + group.db(), group.leadingWords()), group.bytes(), Long::sum));
+        bytesByLabels.forEach((labels, bytes) -> out.gauge(
+                "torc_largest_keys_bytes",
+                "Bytes of the largest keys and prefixes of a class that uses too much memory",
+                bytes,
+                "class",
+                keyClass.name().toLowerCase(Locale.ROOT),
+                "db",
+                labels.getFirst(),
+                "keys",
+                labels.getLast()));
     }
 
     private void memory(Exposition out) {
