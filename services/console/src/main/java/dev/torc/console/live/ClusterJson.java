@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param managers what they know
  * @param showsKeys whether its reader may see which keys others use at a node
+ * @param showsLargestKeys whether its reader may see the keys of a node's memory warning
  */
-record ClusterJson(Watcher.View view, ManagerView managers, Predicate<Node> showsKeys) {
+record ClusterJson(
+        Watcher.View view, ManagerView managers, Predicate<Node> showsKeys, Predicate<Node> showsLargestKeys) {
     /** Part of its shard's operations from which a key is named as the cause. */
     private static final double CAUSE_PART = 0.25;
 
@@ -122,7 +124,7 @@ record ClusterJson(Watcher.View view, ManagerView managers, Predicate<Node> show
                             "status", info.text("eviction_status"),
                             "message", info.text("eviction_warning"),
                             "remedy", info.text("eviction_remedy"),
-                            "keys", showsKeys.test(node) ? info.text("eviction_largest_keys") : ""));
+                            "keys", showsLargestKeys.test(node) ? info.text("eviction_largest_keys") : ""));
         }
     }
 

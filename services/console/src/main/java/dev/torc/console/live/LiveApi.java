@@ -43,7 +43,9 @@ public final class LiveApi {
                 : Math.clamp((System.currentTimeMillis() - since) / Watcher.PERIOD_MS, 0, Timeline.ROUNDS_MAX);
         exchange.allowance()
                 .take((view.watches().size() + points * view.members().shards().size()) * FIGURES_BYTES);
-        exchange.reply(200, new ClusterJson(view, known, node -> user.mayAt(node, Right.HOT_KEYS)).toMap(since));
+        ClusterJson json = new ClusterJson(
+                view, known, node -> user.mayAt(node, Right.HOT_KEYS), node -> user.mayAt(node, Right.LARGEST_KEYS));
+        exchange.reply(200, json.toMap(since));
     }
 
     private Watcher.View view(ManagerView known) throws Problem {

@@ -15,6 +15,8 @@ public enum Right {
     INSPECT("SLOWLOG GET 0"),
     /** Sees which key keeps a shard busy. */
     HOT_KEYS("TORC HOTKEYS COUNT 1"),
+    /** Sees the keys of a memory warning, which a node names only to users who may read all keys. */
+    LARGEST_KEYS("INFO eviction"),
     /** Sees the shield's rules, and where more would help. */
     SHIELD("SHIELD LIST"),
     /** Has the managers change the cluster: only those who may read settings with passwords, such as the managers'. */
@@ -41,6 +43,7 @@ public enum Right {
         }
         return switch (this) {
             case WATCH -> reply.type().hasBody();
+            case LARGEST_KEYS -> reply.type().hasBody() && reply.text().contains("\neviction_largest_keys:");
             case INSPECT, HOT_KEYS, SHIELD -> reply.type().hasItems();
             case OPERATE -> reply.items().size() == 2; // a proxy gives its tenants an empty list
         };
