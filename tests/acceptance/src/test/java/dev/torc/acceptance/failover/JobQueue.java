@@ -10,8 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** A real job queue: a worker, and a program that sends it jobs all the time. Each job adds its number to a set. */
+/**
+ * A real job queue: a program that sends jobs all the time, and a worker that starts when the test first waits for it.
+ * Each job adds its number to a set.
+ */
 final class JobQueue implements AutoCloseable {
     private static final Path PROGRAMS = Path.of("src/test/queues").toAbsolutePath();
     private static final String PYTHON = "/usr/bin/python3";
@@ -20,8 +24,9 @@ final class JobQueue implements AutoCloseable {
     private final String url;
     private final Path home;
     private final RespConnection store;
-    private final Process worker;
+    private final String workerLine;
     private final Process sender;
+    private @Nullable Process worker;
 
     private JobQueue(String name, Path home, URI server, String worker, String sender) throws IOException {
         this.name = name;
@@ -32,7 +37,7 @@ final class JobQueue implements AutoCloseable {
             store.expect("AUTH", server.getUserInfo().substring(1));
         }
         store.expect("SELECT", server.getPath().substring(1));
-        this.worker = start("worker", worker.replace("URL", url));
+        this.workerLine = worker.replace("URL", url);
         this.sender = start("sender", sender);
     }
 
@@ -69,11 +74,17 @@ final class JobQueue implements AutoCloseable {
     }
 
     private String logs() throws IOException {
-        return name + ": " + Files.readString(log("sender")) + Files.readString(log("worker"));
+        return name + ": " + Files.readString(log("sender")) + (worker == null ? "" : Files.readString(log("worker")));
     }
 
     private long done() {
         return Long.parseLong(store.expect("SCARD", "done").text());
+    }
+
+    /** Waits until a list holds some jobs. */
+    void awaitBacklog(String list) {
+        TestCluster.await(name + " has a backlog")
+                .until(() -> Long.parseLong(store.expect("LLEN", list).text()) >= 5);
     }
 
     /** Waits until the worker has run some more jobs. */
@@ -82,8 +93,12 @@ final class JobQueue implements AutoCloseable {
     }
 
     private void awaitDone(long jobs) throws IOException {
+        if (worker == null) {
+            worker = start("worker", workerLine);
+        }
+        Process running = worker;
         TestCluster.await(name + " has run " + jobs + " jobs")
-                .until(() -> done() >= jobs || !worker.isAlive() || !sender.isAlive() && sender.exitValue() != 0);
+                .until(() -> done() >= jobs || !running.isAlive() || !sender.isAlive() && sender.exitValue() != 0);
         assertThat(done()).as(logs()).isGreaterThanOrEqualTo(jobs);
     }
 
@@ -100,7 +115,7 @@ final class JobQueue implements AutoCloseable {
 
     @Override
     public void close() {
-        for (Process process : List.of(sender, worker)) {
+        for (Process process : worker == null ? List.of(sender) : List.of(sender, worker)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().onExit().join();
         }
