@@ -84,7 +84,7 @@ class ConfirmedWritesTest {
     }
 
     private static void post(TestClient client, String script) throws IOException {
-        client.send(script.replace("; ", "\r\n") + "\r\n");
+        client.send(script.replace("LARGE", "x".repeat(1000)).replace("; ", "\r\n") + "\r\n");
     }
 
     private static boolean holdsAny() {
@@ -118,6 +118,7 @@ class ConfirmedWritesTest {
     @CsvSource(delimiter = '|', textBlock = """
                                    | set k v
                                    | set k v ex 100 tags 1 t
+                                   | set k LARGE
                                    | setex k 100 v
                                    | mset a 1 b 2
                                    | multi; set a 1; set b 2 ex 100; exec
@@ -166,6 +167,14 @@ class ConfirmedWritesTest {
                                      | multi; set k v; publish k done; exec
                                      | set lock token nx px 30000
             set lock t nx px 30000   | pexpire lock 60000
+                                     | set lock LARGE nx px 30000
+                                     | setnx lock LARGE
+                                     | msetnx lock LARGE
+                                     | getset lock LARGE
+                                     | set lock token nx tags 1 t
+                                     | memcached k "add k 0 0 1000" LARGE
+                                     | eval "redis.call('set',KEYS[1],ARGV[1])" 1 lock LARGE
+                                     | watch lock; multi; set lock LARGE; exec
                                      | incr n
                                      | lpush queue job
                                      | hset h f v

@@ -71,6 +71,8 @@ class KeyClassTest {
             setex k 100 v                                        | cache-entry
             mset k 1                                             | cache-entry
             set k BIG nx                                         | cache-entry
+            watch k; multi; set k v; exec                        | short-lived
+            watch k; multi; exec; multi; set k v; exec           | cache-entry
             lua set k BIG                                        | cache-entry
             set k v nx tags 1 t                                  | cache-entry
             set k v nx px 9000 fresh 1000                        | cache-entry

@@ -80,6 +80,7 @@ public final class Call implements Arguments {
     private boolean waiting;
     private boolean resumed;
     private boolean inScript;
+    private boolean isWatching;
 
     /** See {@link #searched}; -1 for any other command. */
     private long searchNs = -1;
@@ -223,6 +224,15 @@ public final class Call implements Arguments {
 
     public void inScript(boolean isScripted) {
         inScript = isScripted;
+    }
+
+    /** Whether the command may depend on what its client has read: it is in a script, or in an EXEC after WATCH. */
+    public boolean isConditional() {
+        return inScript || isWatching;
+    }
+
+    public void watching(boolean isInWatchedExec) {
+        isWatching = isInWatchedExec;
     }
 
     /** Whether the command may wait. None may inside MULTI or a script. */

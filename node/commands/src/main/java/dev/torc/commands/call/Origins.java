@@ -11,7 +11,7 @@ import dev.torc.store.hashing.Key;
 /** Decides and records the {@link Origin} of what commands write. Each event loop has one object. */
 public final class Origins {
     /** Maximum size of a value that may be a lock or a rate limit. Larger conditional writes are cache entries. */
-    public static final int SMALL_BYTES = 256;
+    public static final int SMALL_BYTES = 512;
 
     private static final StateKey<Call, Origins> KEY = new StateKey<>(_ -> new Origins());
 
@@ -20,9 +20,12 @@ public final class Origins {
 
     private Origins() {}
 
-    /** Returns the origin of a string that replaces a key's value. */
+    /** Returns the origin of a string that replaces a key's value. Notes that a conditional write is no fill. */
     public static Origin ofString(Call call, boolean isConditional, int length) {
-        return (isConditional || call.inScript()) && length <= SMALL_BYTES ? Origin.CONDITIONAL : Origin.PLAIN;
+        if (isConditional) {
+            TurnWrites.of(call).excludeFills();
+        }
+        return (isConditional || call.isConditional()) && length <= SMALL_BYTES ? Origin.CONDITIONAL : Origin.PLAIN;
     }
 
     /** Returns an extension, which may be 0, with another origin. The result is valid until the next call. */

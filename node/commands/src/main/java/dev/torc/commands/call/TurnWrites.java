@@ -22,7 +22,7 @@ public final class TurnWrites {
     /** The first of the turn's kinds, in the order of {@link WriteKind}. */
     private WriteKind first = WriteKind.NONE;
 
-    private boolean hasAnnouncement;
+    private boolean excludesFills;
 
     private TurnWrites(Call call) {
         this.server = call.server();
@@ -50,14 +50,17 @@ public final class TurnWrites {
         }
     }
 
-    /** Notes that a transaction or script has published a message, which may tell subscribers of its writes. */
-    public void addAnnouncement() {
-        hasAnnouncement = true;
+    /**
+     * Notes that none of the turn's writes is a fill, because their loss would not look like an eviction: a client acts
+     * on having met a condition, or subscribers were told.
+     */
+    public void excludeFills() {
+        excludesFills = true;
     }
 
-    /** Whether subscribers may rely on the turn's writes, so that none of them is a fill. Ask before {@link #end}. */
-    public boolean areAnnounced() {
-        return hasAnnouncement && first != WriteKind.NONE;
+    /** Whether the turn has writes that {@link #excludeFills} applies to. Ask before {@link #end}. */
+    public boolean excludesFills() {
+        return excludesFills && first != WriteKind.NONE;
     }
 
     /** Whether every write except a fill waits, whatever its kind. */
@@ -69,7 +72,7 @@ public final class TurnWrites {
     public boolean end(Client client) {
         WriteKind kind = first;
         first = WriteKind.NONE;
-        hasAnnouncement = false;
+        excludesFills = false;
         return switch (kind) {
             case INVALIDATION -> !is("none");
             case DELETE -> is("deletes") || is("writes") || client.confirmsDeletes() && !is("none");

@@ -369,6 +369,9 @@ final class Execution {
             client.lastWrite(log.endPosition());
             boolean hasDeletedShielded = shieldedBefore >= 0 && ShieldedDeletes.count() != shieldedBefore;
             written.add(hasDeletedShielded ? WriteKind.INVALIDATION : spec.writeKind());
+            if (call.isConditional()) {
+                written.excludeFills();
+            }
             if (spec.writeKind() != WriteKind.NONE && !call.isWaiting()) {
                 tellWhatWasWritten(spec);
             }

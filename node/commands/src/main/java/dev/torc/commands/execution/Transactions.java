@@ -167,10 +167,12 @@ public final class Transactions {
             WatchedKeys watched = WatchedKeys.take(client); // the transaction's own changes do not matter
             Call.Request outer = call.request();
             client.inExec(true);
+            call.watching(watched != null);
             try {
                 run(client, transaction, watched);
             } finally {
                 client.inExec(false);
+                call.watching(false);
                 call.request(outer);
                 plan.forgetMoved();
                 transaction.free();

@@ -294,7 +294,7 @@ class Session implements ConnectionHandler, ClientConnection {
         boolean wroteUnsafe = (after > positionBefore || elsewhere > Long.MIN_VALUE) && !log.mayTellOf(after);
         long gated = wroteUnsafe ? after : Long.MIN_VALUE;
         TurnWrites writes = context.writes;
-        if (writes.areAnnounced()) {
+        if (writes.excludesFills()) {
             log.wroteAfterAll();
         }
         long promised = log.promised();

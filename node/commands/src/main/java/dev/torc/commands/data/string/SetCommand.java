@@ -86,9 +86,9 @@ public final class SetCommand {
         } else if (isKept(call, key, options, value, length, wantedUntil)) {
             boolean isExtended = kept != 0 || Options.has(options, Options.EXTENSIONS);
             long extension = isExtended ? extension(call, options, kept, freshUntilMs, lastInvalidation) : 0;
+            Origin origin = Origins.ofString(call, Options.has(options, Options.CONDITIONS | Options.GET), length);
             if (type == Record.STRING && !Options.has(options, Options.EXTENSIONS)) {
-                boolean isConditional = Options.has(options, Options.CONDITIONS | Options.GET);
-                extension = Origins.extension(call, extension, Origins.ofString(call, isConditional, length));
+                extension = Origins.extension(call, extension, origin);
             }
             ProvisionalExpiry.store(call, key, type, value, length, wantedUntil, extension);
         }

@@ -119,7 +119,7 @@ public final class PubSubCommands {
         int receivers = toShard ? pubSub.publishToShard(message) : pubSub.publish(message);
         pubSub.relay(message, toShard);
         if (call.client().inExec()) {
-            TurnWrites.of(call).addAnnouncement();
+            TurnWrites.of(call).excludeFills();
         }
         call.reply().integer(receivers);
     }
