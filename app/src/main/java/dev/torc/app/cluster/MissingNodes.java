@@ -18,9 +18,15 @@ public record MissingNodes(ClusterReport report, Shard shard) {
 
     /** Whether the shard waits only for wiped nodes, and its other nodes have loaded their data. */
     public boolean areAllWiped() {
-        return report.lineage().waiting().get(shard.id()) == Evidence.INCOMPLETE
-                && !all().isEmpty()
-                && all().stream().allMatch(this::isWiped)
+        Evidence evidence = report.lineage().waiting().get(shard.id());
+        List<Node> missing = evidence != null
+                ? all()
+                : report.members(shard).stream()
+                        .filter(node -> !hasReported(node))
+                        .toList();
+        return (evidence == null ? shard.state() == Shard.State.REVIEW : evidence == Evidence.INCOMPLETE)
+                && !missing.isEmpty()
+                && missing.stream().allMatch(this::isWiped)
                 && report.members(shard).stream().anyMatch(this::hasReported)
                 && report.members(shard).stream().noneMatch(node -> report.state(node) == NodeState.LOADING);
     }

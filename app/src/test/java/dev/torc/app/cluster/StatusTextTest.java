@@ -289,5 +289,11 @@ class StatusTextTest {
         assertThat(missing.apply(Map.of("b", pulse("b.1", 0, 5_100))).areAllWiped())
                 .isFalse();
         assertThat(missing.apply(Map.of("c", pulse("c.1", 0, 0))).areAllWiped()).isFalse();
+
+        Map<String, Pulse> pulses = Map.of("b", pulse("b.2", 0, 5_100), "c", pulse("c.1", 0, 0));
+        ClusterReport unlisted =
+                new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null, Lineage.NONE);
+        assertThat(new MissingNodes(unlisted, topology.shards().getFirst()).areAllWiped())
+                .isTrue();
     }
 }

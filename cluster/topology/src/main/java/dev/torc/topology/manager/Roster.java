@@ -66,6 +66,7 @@ record Roster(View view, Probes probes, Timing timing, Plan plan, long nowNanos)
         Pulse pulse = recentPulse(node);
         return pulse != null
                 && pulse.process().equals(node.process())
+                && !probes.isGone(node.process())
                 && !pulse.health().isLoading();
     }
 
