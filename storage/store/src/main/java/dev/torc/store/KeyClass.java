@@ -26,12 +26,15 @@ public enum KeyClass {
             case BUILT -> expires ? SHORT_LIVED : STATE;
             case CONDITIONAL -> SHORT_LIVED;
             case EXPIRING_FIELDS -> CACHE_ENTRY;
-            case PLAIN ->
-                switch (Record.plainType(record)) {
-                    case Record.STRING -> CACHE_ENTRY;
-                    case Record.HASH, Record.JSON -> expires ? CACHE_ENTRY : STATE;
-                    default -> expires ? SHORT_LIVED : STATE;
-                };
+            case PLAIN -> ofPlain(Record.plainType(record), expires);
         };
+    }
+
+    /** Any type that is not known to serve as a cache entry is state. */
+    private static KeyClass ofPlain(int type, boolean expires) {
+        if (type == Record.STRING || expires && (type == Record.HASH || type == Record.JSON)) {
+            return CACHE_ENTRY;
+        }
+        return expires ? SHORT_LIVED : STATE;
     }
 }

@@ -49,7 +49,7 @@
  * sessions: clients with their own session at the only primary
  *   shared  SessionClient SessionRoutes
  *   own     MovingSession
- *   uses    loop connection routing transactions pubsub tracking local statistics
+ *   uses    loop connection routing requests transactions pubsub tracking local statistics
  *
  * memcached: clients that speak memcached's protocol
  *   shared  MemcachedClient MemcachedDispatcher
