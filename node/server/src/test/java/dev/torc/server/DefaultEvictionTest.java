@@ -212,6 +212,16 @@ class DefaultEvictionTest {
         assertThat(number("short_lived_bytes")).isGreaterThan(LIMIT / 4 * 95L / 100);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {50, 3600})
+    void aFloodOfCollectionsEvictsItselfRatherThanLocksAndHotStrings(int ttlSeconds) {
+        write(KEPT, "SET lock:# owner NX EX 600");
+        write(5 * KEPT, "SET hot:# " + SMALL + " NX EX 3600");
+        write(10 * LIMIT / LARGE.length(), "RPUSH cold:# " + LARGE + "; EXPIRE cold:# " + ttlSeconds);
+
+        assertThat(count("lock:*") + count("hot:*")).isGreaterThan(6 * KEPT * 9 / 10);
+    }
+
     @Test
     void sparedKeysCountAsStateAndOnlyUsersOfAllKeysSeeTheirNames() {
         write(LIMIT * 6 / 10 / LARGE.length(), "SET session:# " + LARGE + " EX 600");

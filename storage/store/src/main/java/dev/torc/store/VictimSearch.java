@@ -245,7 +245,8 @@ final class VictimSearch {
                 int state = Index.state(value);
                 long bytes = evictor.wantsBytes() ? heap.capacity(record) : 0;
                 int aged = keepsState && !Evictor.isVolatile(state)
-                        ? evictor.offerShortLived(slot, known, mask, state, bytes, rank(record))
+                        ? evictor.offerShortLived(
+                                slot, known, mask, state, bytes, LargeCollections.nodeBytes(record), rank(record))
                         : evictor.offer(slot, known, mask, state, bytes, expireAtMs);
                 if (aged != state) {
                     Index.setState(slot, value, aged);

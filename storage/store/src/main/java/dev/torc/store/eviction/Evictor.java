@@ -59,7 +59,10 @@ public final class Evictor {
     /** A short-lived entry that is about to expire needs so many peers in a round, or a cache entry goes instead. */
     private static final int IMMINENT_PEERS_MIN = 4;
 
-    /** The order in which short-lived state is evicted above its share. TinyLFU decides within a rank. */
+    /**
+     * The order in which short-lived state is evicted above its share, unless one rank has {@linkplain RankShares most
+     * of its bytes}. TinyLFU decides within a rank.
+     */
     public enum Rank {
         STRING,
         /** Often the index of an invalidation, whose loss would leave stale values. */
@@ -95,6 +98,7 @@ public final class Evictor {
     private long shortLived;
     private double shortLivedScore;
     private Rank shortLivedRank = Rank.STRING;
+    private final RankShares rankShares = new RankShares();
 
     /**
      * @param heap the partition's heap; eviction uses its kind {@link Heap#OTHER}
@@ -360,14 +364,16 @@ public final class Evictor {
      * Considers short-lived state that has outgrown its share, like {@link #offer}. The first in the order of ranks
      * competes with the best of the other candidates.
      */
-    public int offerShortLived(long candidate, long hash, long hashMask, int state, long bytes, Rank rank) {
+    public int offerShortLived(
+            long candidate, long hash, long hashMask, int state, long bytes, long nodeBytes, Rank rank) {
         offered++;
         shortLivedOffered++;
         int kept = age(state, lastMs);
         double score = tinyLfu.worthlessness(kept & FAMILY_MASK, bytes);
         noteHead(candidate, hash, hashMask, kept & FAMILY_MASK);
+        rankShares.add(rank, bytes + nodeBytes);
         if (shortLived == 0
-                || (rank == shortLivedRank ? score > shortLivedScore : rank.compareTo(shortLivedRank) < 0)) {
+                || (rank == shortLivedRank ? score > shortLivedScore : rankShares.precedes(rank, shortLivedRank))) {
             shortLived = candidate;
             shortLivedScore = score;
             shortLivedRank = rank;
@@ -386,7 +392,8 @@ public final class Evictor {
         if (shortLived == 0 || victim == 0) {
             return victim | shortLived;
         }
-        boolean mayGo = shortLivedRank != Rank.IMMINENT || shortLivedOffered >= IMMINENT_PEERS_MIN;
+        boolean mayGo = !rankShares.isMinority(shortLivedRank)
+                && (shortLivedRank != Rank.IMMINENT || shortLivedOffered >= IMMINENT_PEERS_MIN);
         return mayGo && shortLivedScore > victimScore ? shortLived : victim;
     }
 
