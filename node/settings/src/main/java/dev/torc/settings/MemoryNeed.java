@@ -110,8 +110,8 @@ public final class MemoryNeed {
         return "the stored data needs " + Math.ceilDiv(dataBytes, MB) + " MB, but there is room for only "
                 + settings.memory.maxMemory.longValue() / MB
                 + " MB, so keys would be evicted. The files are unchanged. "
-                + remedy + ", or set maxmemory: to " + Math.ceilDiv(roomy, MB)
-                + "mb to keep all keys, or to less together with a maxmemory-policy to evict";
+                + remedy + ", or set maxmemory-policy " + settings.memory.maxMemoryPolicy.choice()
+                + " and maxmemory " + Math.ceilDiv(roomy, MB) + "mb to keep all keys. A lower maxmemory evicts some";
     }
 
     /**
