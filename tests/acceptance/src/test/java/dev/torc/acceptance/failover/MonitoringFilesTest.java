@@ -88,6 +88,8 @@ class MonitoringFilesTest {
             "eu=1 us=2",
             "--region",
             "eu",
+            "--maxmemory-policy",
+            "volatile-cache",
             "--shield",
             "p:*"
         };
