@@ -43,11 +43,18 @@ public final class StringEditor {
      * @return the record
      */
     public long setRange(int db, Key key, long record, int offset, long bytes, int length, long nowMs) {
+        return setRange(db, key, record, offset, bytes, length, Origin.PLAIN, nowMs);
+    }
+
+    /** Like the other {@code setRange}, but a missing key is created with an origin. */
+    public long setRange(int db, Key key, long record, int offset, long bytes, int length, Origin origin, long nowMs) {
+        long extension = record == 0 ? origin.extension() : 0;
         long target;
         int oldLength = 0;
         if (record == 0) {
             partition.reportExpired(db, key);
-            target = partition.place(db, key, Record.STRING, Record.RAW, offset + length, Record.NEVER, 0, nowMs);
+            target = partition.place(
+                    db, key, Record.STRING, Record.RAW, offset + length, Record.NEVER, extension, nowMs);
         } else {
             oldLength = Record.stringLength(record);
             target =
@@ -66,6 +73,9 @@ public final class StringEditor {
             partition.compressed().written(db, key.hash(), target);
         }
         partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
+        if (extension != 0) {
+            partition.reporter.number(db, key, extension);
+        }
         return target;
     }
 

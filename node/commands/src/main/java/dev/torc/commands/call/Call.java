@@ -761,8 +761,8 @@ public final class Call implements Arguments {
 
     /** Writes bytes into the string that a lookup has found, or creates it. It counts as built. Returns the record. */
     public long setRange(Key of, long record, int offset, long bytes, int length) {
-        return Origins.built(
-                this, of, partition(of).strings().setRange(db(), of, record, offset, bytes, length, nowMs));
+        long built = record == 0 ? 0 : Origins.built(this, of, record); // first, because it may run out of memory
+        return partition(of).strings().setRange(db(), of, built, offset, bytes, length, Origin.BUILT, nowMs);
     }
 
     /**
