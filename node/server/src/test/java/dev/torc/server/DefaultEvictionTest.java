@@ -223,6 +223,16 @@ class DefaultEvictionTest {
     }
 
     @Test
+    void writesWaitForTheMemoryOfKeysThatWereFlushedDuringASnapshot() {
+        floodWithCacheEntries();
+        client.expect("CONFIG", "SET", "rdb-key-save-delay", "1000");
+        client.expect("BGSAVE");
+        client.expect("FLUSHDB");
+
+        write(10, "SET huge:# " + LARGE.repeat(100));
+    }
+
+    @Test
     void sparedKeysCountAsStateAndOnlyUsersOfAllKeysSeeTheirNames() {
         write(LIMIT * 6 / 10 / LARGE.length(), "SET session:# " + LARGE + " EX 600");
         client.expect("CONFIG", "SET", "maxmemory-spared-keys", "session:*");

@@ -19,6 +19,7 @@ final class DiscardedDatabases {
     private final LongConsumer discardValue;
     private final ArrayDeque<Discarded> waiting = new ArrayDeque<>();
     private long bytes;
+    private volatile boolean isEmpty = true;
 
     private static final class Discarded {
         final Index index;
@@ -49,12 +50,18 @@ final class DiscardedDatabases {
         }
         Discarded added = new Discarded(index, 0);
         waiting.add(added);
+        isEmpty = false;
         if (canFree() && index.cut() == null) {
             // Nobody counts bytes by database, so of several each has its share by keys until it is freed.
             double share = (double) index.size() / (index.size() + otherKeys);
             added.bytes = (long) ((countedBytes() - bytes - snapshotBytes) * share);
             bytes += added.bytes;
         }
+    }
+
+    /** Needs no lock. */
+    boolean isEmpty() {
+        return isEmpty;
     }
 
     private long countedBytes() {
@@ -75,12 +82,13 @@ final class DiscardedDatabases {
         for (int i = 0; i < segments && canFree(); i++) {
             Discarded first = waiting.element();
             long before = countedBytes();
-            boolean isEmpty = first.index.clearSegment(this::free);
-            long given = isEmpty ? first.bytes : Math.min(first.bytes, before - countedBytes());
+            boolean isFreed = first.index.clearSegment(this::free);
+            long given = isFreed ? first.bytes : Math.min(first.bytes, before - countedBytes());
             first.bytes -= given;
             bytes -= given;
-            if (isEmpty) {
+            if (isFreed) {
                 waiting.remove();
+                isEmpty = waiting.isEmpty();
             }
         }
         return canFree();

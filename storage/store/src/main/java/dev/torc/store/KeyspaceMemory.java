@@ -473,6 +473,16 @@ public final class KeyspaceMemory {
         return !isShortOf(bytes + spareBytes) && reserved.compareAndSet(before, before + bytes);
     }
 
+    /** Whether a flush has left memory to be freed. It counts as used while a snapshot has yet to save it. */
+    public boolean isFlushPending() {
+        for (Partition partition : partitions) {
+            if (partition.hasDiscarded()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The bytes are stored, or will not be. */
     public void releaseRoom(long bytes) {
         reserved.addAndGet(-bytes);

@@ -876,6 +876,11 @@ public final class Partition extends PartitionCounters {
         return more;
     }
 
+    /** Whether a flush has left memory to be freed. Needs no lock. */
+    public boolean hasDiscarded() {
+        return !discarded.isEmpty();
+    }
+
     /** Keys of discarded databases that are still to be freed. */
     public long discardedKeys() {
         return discarded.keys();

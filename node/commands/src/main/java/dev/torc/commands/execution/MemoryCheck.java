@@ -4,6 +4,7 @@ import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.protocol.reply.Errors;
@@ -12,7 +13,10 @@ import dev.torc.store.KeyspaceMemory;
 import dev.torc.store.Partition;
 import org.jspecify.annotations.Nullable;
 
-/** Evicts to make room for a command, and refuses it with OOM if that fails. One per event loop. */
+/**
+ * Evicts to make room for a command, and refuses it with OOM if that fails. It waits instead while flushed keys, which
+ * cannot be evicted, still use memory. One per event loop.
+ */
 final class MemoryCheck implements AdmissionCheck {
     /** With this much free memory, all event loops can finish a batch of small writes without further checks. */
     private static final long AMPLE_BYTES = 32 << 20;
@@ -37,8 +41,15 @@ final class MemoryCheck implements AdmissionCheck {
 
     @Override
     public Verdict check(Call call, long hash, Context context) {
-        if (!makeRoom(call, hash) && demand.memoryBytes() > 0) {
-            return state.refuseUnlessFailingOver(call, context, Errors.OUT_OF_MEMORY.text());
+        while (!makeRoom(call, hash) && demand.memoryBytes() > 0) {
+            if (!memory.isFlushPending()) {
+                return state.refuseUnlessFailingOver(call, context, Errors.OUT_OF_MEMORY.text());
+            }
+            release();
+            Wait<?> wait = server.waitingForRoom().add(call.client());
+            if (memory.isFlushPending() || !wait.takeBack()) {
+                return Verdict.WAIT;
+            }
         }
         return call.spec().isWrite() && memory.isShortOf(AMPLE_BYTES) ? Verdict.RUN : Verdict.RUN_REPEATS;
     }

@@ -214,7 +214,11 @@ final class Housekeeping implements LoopTask {
             return false;
         }
         try {
+            boolean hadDiscarded = p.hasDiscarded();
             boolean more = p.freeDiscarded(FREED_SEGMENTS);
+            if (hadDiscarded && (more || !p.hasDiscarded())) {
+                context.server.waitingForRoom().release();
+            }
             more |= keyspace.maySweep() && p.tags().sweep(SWEPT_SEGMENTS);
             more |= keyspace.memory().prepareEviction(p);
             if (more) {

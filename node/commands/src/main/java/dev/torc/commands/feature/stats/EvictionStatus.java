@@ -87,6 +87,8 @@ public record EvictionStatus(@Nullable ClassUsage usage, boolean isOutOfMemory) 
         }
         return usage == null
                 ? "Delete keys (TORC BIGKEYS lists the largest), add memory, or set maxmemory-policy volatile-cache."
-                : "Consume or delete these keys, give them a TTL if they are a cache, or add memory.";
+                : level() == Level.OUT_OF_MEMORY
+                        ? "Add memory or delete some of these keys. Workers that write before they take a job are stalled too."
+                        : "Consume or delete these keys, give them a TTL if they are a cache, or add memory.";
     }
 }
