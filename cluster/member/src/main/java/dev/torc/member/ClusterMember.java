@@ -91,6 +91,7 @@ public final class ClusterMember implements ServerCluster {
     private volatile @Nullable Thread checks;
 
     private volatile boolean slotsMove;
+    private volatile boolean hasLoadedKeys;
 
     /** The cluster's node timeout that was last compared with this server's setting. */
     private long comparedMillis;
@@ -185,7 +186,7 @@ public final class ClusterMember implements ServerCluster {
                 this::adopt,
                 log::info);
         started.runsAt(where);
-        started.hasLoadedKeys(() -> place.isLoaded() && server.persistence().loadedKeys() > 0);
+        started.hasLoadedKeys(() -> place.isLoaded() && hasLoadedKeys);
         checks = new NodeCheck(service, place, () -> isForeign, encrypted).start();
         started.resumeFrom(last, relation -> compared(relation, service, id, startMs));
         decisions.submit(() -> enter(started));
@@ -258,7 +259,8 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public void start() {
-        long keys = server.persistence().loadedKeys();
+        long keys = server.keyspace().size();
+        hasLoadedKeys = keys > 0;
         if (keys > 0 && !Objects.requireNonNull(stored).read().isFormed()) {
             log.warn(
                     "This directory has {} never in a cluster. If this node becomes a primary, it keeps"

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.manager.ClusterReport;
@@ -48,6 +49,20 @@ class ClusterStartTest {
             });
             cluster.awaitComplete();
             assertThat(cluster.size()).isEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    void aNewClusterKeepsKeysThatAreOnlyInAServersJournal(@TempDir Path home) throws Exception {
+        try (TorcProcess server = TorcProcess.server(home, TestCluster.nodeName(1), "--appendonly", "yes")
+                        .start(Build.TODAY);
+                RespConnection client = server.connect()) {
+            client.expect("INCR", "counter");
+            server.kill();
+        }
+        try (TestCluster cluster = new TestCluster(home, 1, false)) {
+            assertThat(cluster.node(1).log()).contains("This directory has 1 key");
+            assertThat(cluster.size()).isEqualTo(1);
         }
     }
 
