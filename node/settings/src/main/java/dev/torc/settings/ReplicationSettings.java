@@ -85,8 +85,8 @@ public final class ReplicationSettings extends SettingGroup {
                 10);
         minReplicasToAck = number(
                 own("min-replicas-to-ack", "Replicas that must have a write before its reply is sent"), 0, 0, 64);
-        ackTimeout = number(
-                own("replica-ack-timeout", "Milliseconds that a reply waits for replicas"), 5000, 1, INT_MAX);
+        ackTimeout =
+                number(own("replica-ack-timeout", "Milliseconds that a reply waits for replicas"), 5000, 1, INT_MAX);
         replicasConfirm = choice(
                 own("replicas-confirm", "Which replies wait for in-sync replicas"),
                 "auto",
