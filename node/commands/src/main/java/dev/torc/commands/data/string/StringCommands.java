@@ -52,7 +52,7 @@ public final class StringCommands {
         call.replyString(Call.requireString(record));
     }
 
-    /** Stores a value like {@link #store}, unless the shield takes it for an outdated load's. */
+    /** Stores argument {@code i} as the key's value, unless the shield takes it for an outdated load's. */
     static void offer(Call call, Key key, int i, long expireAtMs, boolean isConditional) {
         if (ShieldedStores.keeps(call, key, call.address(i), call.length(i), expireAtMs, null)) {
             long extension =
