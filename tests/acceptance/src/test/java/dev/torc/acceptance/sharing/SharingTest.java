@@ -50,6 +50,8 @@ class SharingTest {
             100 journal      Ring.claim() Appender Effects Frame InvalidatedTags
             # A write that finds the journal's thread or a replica's sender asleep: the first one after an idle moment.
             100 journal      Journal.sleeping Journal.awaited JournalReader LoopDelegation AbstractLoop EpollLoop Timers
+            # Once in a loop's iteration whose replies wait for the kernel: it wakes the journal's thread.
+            100 journal      DiskWriter.awaited JournalThread.woken
             # Once in a turn whose replies wait for a replica: it asks the sender, and the answer wakes its loop.
             100 replica      InSyncReplicas Acknowledgements ReplicaSender ConnectedReplica
             100 replica      HeldReplies Session EpollConnection
