@@ -229,6 +229,19 @@ class ConfirmedWritesTest {
     }
 
     @Test
+    void aPipelineRunsToItsEndAlthoughItsClientHasResetTheConnection() throws IOException {
+        withStalledReplica(null, client -> {
+                    post(client, "client setname unread"); // a socket that is closed with unread data resets
+                    FollowTest.awaitTrue(() -> primary.ask("client list").contains(" name=unread "));
+                    primary.server().awaitLoops();
+                    client.send("incr n\r\n".repeat(3_000));
+                    client.close();
+                    FollowTest.awaitTrue(() -> primary.ask("get n").contains("3000"));
+                })
+                .close();
+    }
+
+    @Test
     void aBlockedClientGetsItsJobOnlyWhenTheReplicaHasThePop() throws IOException {
         try (TestClient client = withStalledReplica(null, worker -> {
             post(worker, "client setname held; brpop queue 0");

@@ -559,7 +559,7 @@ class Session implements ConnectionHandler, ClientConnection {
     /** Requests that would have to wait are dropped, because they could overwrite what the client has since retried. */
     @Override
     public boolean outlivesPeer() {
-        return !client.isStopped() && !holdsReplies() && !client.replica();
+        return !client.isStopped() && mayExecute() && !client.replica();
     }
 
     void closeIfIdle(long nowMs, long timeoutMs) {
