@@ -37,6 +37,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * its history, so that another node can go on from any point of it.
  */
 final class SimulatedServer implements AutoCloseable {
+    private static final long POSTPONED_NS_MAX = TimeUnit.MINUTES.toNanos(1);
+
     private static final JournalSettings JOURNAL = new JournalSettings(8 << 20, 1 << 20, 1 << 20, 0, 1, FsyncPolicy.NO);
 
     /** An effect, or the beginning of an epoch. */
@@ -217,6 +220,7 @@ final class SimulatedServer implements AutoCloseable {
             return "-BUSY a script runs\r\n";
         }
         String reply = commands.run(by, words);
+        long sinceNs = System.nanoTime();
         while (by.postponed()) {
             String[] everywhere = forAllShards;
             forAllShards = null;
@@ -224,6 +228,12 @@ final class SimulatedServer implements AutoCloseable {
                 answerOfAll = allShards.apply(everywhere);
             } else if (by == relay) {
                 LockSupport.parkNanos(10_000); // another thread reads the journal
+            }
+            if (keyspace.memory().isFlushPending()) {
+                keyspace.freeDiscarded(); // a write to a full server waits for this
+            }
+            if (System.nanoTime() - sinceNs > POSTPONED_NS_MAX) {
+                throw new AssertionError("the command stays postponed: " + List.of(words));
             }
             by.resumed();
             reply = commands.run(by, words);
