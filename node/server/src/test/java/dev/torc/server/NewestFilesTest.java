@@ -251,7 +251,9 @@ class NewestFilesTest extends PersistenceFixture {
         for (int round = 0; round < 3; round++) {
             try (TorcServer server = launch(lines);
                     TestClient client = new TestClient(server.port())) {
-                for (int batch = 0; batch < 60; batch++) {
+                for (int batch = 0;
+                        batch < 60 || batch < 600 && client.info("evicted_keys").equals("0");
+                        batch++) {
                     String script =
                             "for i=1,500 do local k='%d:%d:'..i; local v=string.rep('x',i*2);".formatted(round, batch)
                                     + " if i%2==0 then redis.call('set',k,v) else"

@@ -2,10 +2,12 @@ package dev.torc.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.differential.ProcessServer;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Patience;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisConnectionException;
@@ -51,6 +53,13 @@ class TlsAndPasswordTest {
                 certificates.key().toString(),
                 "--tls-auth-clients",
                 "no");
+        // A server replies NOAUTH while it is still loading.
+        try (Jedis jedis = PatientJedis.connect(server.port())) {
+            jedis.auth(PASSWORD);
+            await().atMost(Patience.FOR_PROCESSES)
+                    .ignoreException(JedisDataException.class)
+                    .until(jedis::ping, "PONG"::equals);
+        }
     }
 
     @AfterAll
