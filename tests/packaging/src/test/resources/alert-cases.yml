@@ -228,7 +228,7 @@ tests:
       - {series: 'torc_short_lived_share_bytes{job="j", instance="b"}', values: '100x29'}
       - {series: 'torc_short_lived_bytes{job="j", instance="unlimited"}', values: '100x29'}
       - {series: 'torc_short_lived_share_bytes{job="j", instance="unlimited"}', values: '0x29'}
-      - {series: 'torc_largest_keys_bytes{job="j", instance="a", class="state", keys="queue:mail"}', values: '_x10 9x19'}
+      - {series: 'torc_largest_keys_bytes{job="j", instance="a", class="state", keys="queue:*"}', values: '_x10 9x19'}
       - {series: 'torc_largest_keys_bytes{job="j", instance="a", class="state", keys="job:*"}', values: '_x10 5x19'}
       - {series: 'torc_largest_keys_bytes{job="j", instance="b", class="short_lived", keys="rate:*"}', values: '_x10 5x19'}
     alert_rule_test:
@@ -239,7 +239,7 @@ tests:
         alertname: TorcStateDisplacesCache
         exp_alerts:
           - exp_labels: {severity: warning, job: j, instance: a}
-            exp_annotations: {summary: "Keys that are never evicted use 60% of the memory of a: job:* queue:mail"}
+            exp_annotations: {summary: "Keys that are never evicted use 60% of the memory of a: job:* queue:*"}
       - eval_time: 18m
         alertname: TorcShortLivedStateHigh
         exp_alerts:
@@ -250,7 +250,7 @@ tests:
         alertname: TorcOutOfMemory
         exp_alerts:
           - exp_labels: {severity: critical, job: j, instance: a}
-            exp_annotations: {summary: "a refuses writes because nothing can be evicted. Largest: job:* queue:mail"}
+            exp_annotations: {summary: "a refuses writes because nothing can be evicted. Largest: job:* queue:*"}
           - exp_labels: {severity: critical, job: j, instance: noeviction}
             exp_annotations: {summary: "noeviction refuses writes because nothing can be evicted. Largest: see TORC BIGKEYS"}
 

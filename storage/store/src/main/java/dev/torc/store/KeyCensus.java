@@ -23,12 +23,12 @@ public final class KeyCensus {
      *     written as {@code %XX}
      */
     public record Group(int db, String name, long bytes) {
-        private static final Pattern WORDS = Pattern.compile("([A-Za-z]{0,20}[:_./{}-])*([A-Za-z]{1,20}\\*?$)?");
+        private static final Pattern FIRST_WORD = Pattern.compile("([:_./{}-]*[A-Za-z]{1,20}([:_./{}-]|\\*?$))?");
 
-        /** Returns the name up to its first identifier, such as a number, a token or an email address. */
-        public String leadingWords() {
-            Matcher words = WORDS.matcher(name);
-            return !words.lookingAt() || words.end() == name.length() ? name : words.group() + "*";
+        /** Returns the name's first word, such as {@code cart:*}. Any later word may identify a user. */
+        public String firstWord() {
+            Matcher word = FIRST_WORD.matcher(name);
+            return !word.lookingAt() || word.end() == name.length() ? name : word.group() + "*";
         }
     }
 

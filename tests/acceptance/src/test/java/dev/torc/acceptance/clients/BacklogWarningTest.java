@@ -39,7 +39,7 @@ class BacklogWarningTest {
         try (torc;
                 RespConnection client = torc.start(Build.TODAY).connect()) {
             client.callAll(Collections.nCopies(360, PUSH));
-            for (String cart : List.of("cart:ann@example.com", "cart:4711")) {
+            for (String cart : List.of("cart:ann", "cart:4711")) {
                 client.callAll(Collections.nCopies(70, List.of("LPUSH", cart, PUSH.getLast())));
             }
             TorcProcess.await("a warning")
@@ -47,11 +47,11 @@ class BacklogWarningTest {
                             .containsPattern("WARN.*state use \\d\\d% of maxmemory.*Largest: queue:mail"));
             TorcProcess.await("all three keys in the metrics")
                     .untilAsserted(() -> assertThat(metrics())
-                            .contains("torc_largest_keys_bytes{class=\"state\",db=\"db0\",keys=\"queue:mail\"}")
+                            .contains("torc_largest_keys_bytes{class=\"state\",db=\"db0\",keys=\"queue:*\"}")
                             .containsPattern("keys=\"cart:\\*\"} 1\\d{6}\n"));
             assertThat(metrics())
                     .contains("torc_out_of_memory 0")
-                    .doesNotContain("example.com", "cart:4711")
+                    .doesNotContain("cart:ann", "cart:4711", "queue:mail")
                     .containsPattern("torc_state_memory_ratio 0\\.[56]");
 
             assertThat(client.callAll(Collections.nCopies(500, PUSH)).getLast().text())
