@@ -6,8 +6,6 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.TagHash;
-import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,9 +29,6 @@ final class Delivery {
 
     private final Nodes nodes;
     private final Traffic traffic;
-
-    /** Whether a primary did not know REGION INVALIDATE when it was last asked. */
-    private boolean hasOlderNode;
 
     Delivery(Nodes nodes, Traffic traffic) {
         this.nodes = nodes;
@@ -63,15 +58,15 @@ final class Delivery {
                                 SlotSet::with);
                     case Event.Tags tags -> {
                         merge(keys, refusals);
-                        note(i, refusal(invalidate(origin, tags)), refusals);
+                        note(i, refusal(invalidate(tags.tags(), "INVALIDATE", origin)), refusals);
                     }
                     case Event.Retold tags -> {
                         merge(keys, refusals);
-                        note(i, refusal(invalidateAgain(origin, tags)), refusals);
+                        note(i, refusal(invalidate(tags.tags(), "RETOLD")), refusals);
                     }
                     case Event.Living living -> {
                         merge(keys, refusals);
-                        note(i, forget(SlotWalks.retain(nodes, origin, living), Reason.LOST_TAGS), refusals);
+                        SlotWalks.retain(nodes, origin, living);
                     }
                     case Event.Forget slots -> {
                         merge(keys, refusals);
@@ -121,10 +116,10 @@ final class Delivery {
     }
 
     private @Nullable String forget(Event.Forget slots) throws IOException {
-        if (slots.reason() == Reason.FAMILY && !asksForOlderNode()) {
+        if (slots.reason() == Reason.FAMILY) {
             return null; // the nodes end the family by its tags
         }
-        boolean alsoTagged = slots.reason() == Reason.LOST_TAGS && !findsOlderNode();
+        boolean alsoTagged = slots.reason() == Reason.LOST_TAGS;
         String refusal = null;
         for (int first = slots.firstSlot(); first <= slots.lastSlot() && refusal == null; first += SLOTS_AT_ONCE) {
             int last = Math.min(slots.lastSlot(), first + SLOTS_AT_ONCE - 1);
@@ -137,62 +132,18 @@ final class Delivery {
         return refusal;
     }
 
-    /** Has all shards invalidate tags. With a released node among them, later values with these tags end too. */
-    private RespValue invalidate(String origin, Event.Tags event) throws IOException {
-        hasOlderNode = hasOlderNode && findsOlderNode();
-        if (!hasOlderNode) {
-            List<Object> command = new ArrayList<>(List.of("REGION", "INVALIDATE", origin));
-            event.tags().forEach(tag -> command.addAll(List.of(tag.hash(), tag.number())));
-            RespValue reply = runAnywhere(command);
-            hasOlderNode = reply.isError() && ShardLayout.isOfOlderNode(reply.text());
-            if (!hasOlderNode) {
-                return reply;
-            }
-        }
-        if (event.tags().stream().anyMatch(tag -> TagHash.isFamily(tag.hash()))) {
-            traffic.refused("a node is too old to follow INVALIDATE FAMILY for replicated keys");
-        }
-        List<Object> command = new ArrayList<>(List.of("REGION", "FORGET", "TAG"));
-        event.tags().forEach(tag -> command.add((int) tag.hash()));
+    /** Has all shards run a subcommand of REGION for some tags. */
+    private RespValue invalidate(List<Event.Tag> tags, String... subcommand) throws IOException {
+        List<Object> command = new ArrayList<>(List.of("REGION"));
+        command.addAll(List.of(subcommand));
+        tags.forEach(tag -> command.addAll(List.of(tag.hash(), tag.number())));
         return runAnywhere(command);
-    }
-
-    /** A released node takes them for new invalidations, which also end later values that are not replicated. */
-    private RespValue invalidateAgain(String origin, Event.Retold event) throws IOException {
-        List<Object> command = new ArrayList<>(List.of("REGION", "RETOLD"));
-        event.tags().forEach(tag -> command.addAll(List.of(tag.hash(), tag.number())));
-        RespValue reply = runAnywhere(command);
-        return reply.isError() && ShardLayout.isOfOlderNode(reply.text())
-                ? invalidate(origin, new Event.Tags(event.tags()))
-                : reply;
-    }
-
-    private boolean findsOlderNode() {
-        try {
-            return asksForOlderNode();
-        } catch (IOException e) {
-            return false; // the command for all shards reports the node that is down
-        }
-    }
-
-    /** Asks each primary itself, because a command for all shards takes seconds to fail. */
-    private boolean asksForOlderNode() throws IOException {
-        for (Node primary : nodes.slots().primaries()) {
-            RespValue reply = nodes.callAt(primary, "REGION", "SHARDS");
-            if (reply.isError() && ShardLayout.isOfOlderNode(reply.text())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private void follow(Pattern pattern, SlotSet slots) throws IOException {
         Event.Match whole = new Event.Match(pattern.latin1.getBytes(ISO_8859_1), pattern.asOfMs, slots);
-        if (SlotWalks.match(nodes, pattern.origin, whole)) {
-            traffic.merged();
-        } else {
-            traffic.refused("a node is too old to follow INVALIDATE MATCH");
-        }
+        SlotWalks.match(nodes, pattern.origin, whole);
+        traffic.merged();
     }
 
     /** Runs a command for all shards at the first primary that is reached. */

@@ -51,21 +51,17 @@ sealed interface Event {
     /**
      * The invalidation of one tag.
      *
-     * @param hash of the tag's name. Released versions know only its lower half, and leave the upper half 0
+     * @param hash of the tag's name. Records of format level 2 have only its lower half
      * @param number of the invalidation at its origin; 0 if that is unknown
      */
     record Tag(long hash, long number) {
-        static Tag ofReleasedVersion(int lowerHalf) {
-            return new Tag(Integer.toUnsignedLong(lowerHalf), 0);
-        }
-
         /** Takes a number that cannot be one for unknown. */
         static Tag checked(long hash, long number) {
             return new Tag(hash, Invalidations.isNumber(number) ? number : 0);
         }
     }
 
-    /** Tags were invalidated. The record's key has what released relays do not know, because they ignore it. */
+    /** Tags were invalidated. The record's key has the numbers and the hashes' upper halves. */
     record Tags(List<Tag> tags) implements Event {
         private static final char TYPE = 'T';
         private static final int KEY_BYTES = Integer.BYTES + Long.BYTES;
@@ -89,7 +85,7 @@ sealed interface Event {
             ByteBuffer rest = key != null && key.length == count * KEY_BYTES ? ByteBuffer.wrap(key) : null;
             List<Tag> tags = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                Tag half = Tag.ofReleasedVersion(value.getInt());
+                Tag half = new Tag(Integer.toUnsignedLong(value.getInt()), 0);
                 tags.add(rest == null ? half : Tag.checked((long) rest.getInt() << 32 | half.hash, rest.getLong()));
             }
             require(count > 0);
@@ -196,14 +192,14 @@ sealed interface Event {
     record Forget(int firstSlot, int lastSlot, Reason reason) implements Event {
         private static final char TYPE = 'F';
 
-        /** The record's key has the reason. Relays of format level 2 ignore it. */
+        /** The record's key has the reason. */
         enum Reason {
             LOST_KEYS,
             /** Invalidations may be lost too, and do not come again. So replicated values with tags go as well. */
             LOST_TAGS,
-            /** Invalidations may be lost too, and come again. Relays of format level 3 take it for the one above. */
+            /** Invalidations may be lost too, and come again. */
             RETOLD_TAGS,
-            /** A family of tags was invalidated. Only a region with a released relay or node forgets. */
+            /** A family of tags was invalidated. Relays of 1.2.0 write this after its tags, which suffice. */
             FAMILY
         }
 
@@ -254,9 +250,7 @@ sealed interface Event {
     }
 
     /**
-     * INVALIDATE MATCH: keys of some slots whose names match a pattern are out of date. Relays of format level 2 pass
-     * over this event, and get only the keys that the pattern's region had. If they forgot its slots instead, each
-     * pattern would empty their region during an upgrade.
+     * INVALIDATE MATCH: keys of some slots whose names match a pattern are out of date.
      *
      * @param asOfMs replicated values that were written after this time stay
      * @param slots at least one. In a record they are all of one partition
@@ -299,8 +293,6 @@ sealed interface Event {
 
         /** What a question asks for, and what has come ahead of an answer. The record's key has it. */
         enum Scope {
-            /** The keys, from a relay that cannot tell invalidations again. */
-            RELEASED,
             KEYS,
             /** The keys, and the invalidations that the region remembers. */
             HISTORY
@@ -315,10 +307,8 @@ sealed interface Event {
         }
 
         @Override
-        public byte @Nullable [] recordKey() {
-            return scope == Scope.RELEASED
-                    ? null
-                    : scope.name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
+        public byte[] recordKey() {
+            return scope.name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
         }
 
         @Override
@@ -335,7 +325,7 @@ sealed interface Event {
                 throw new NumberFormatException(Plural.of(words.size(), "word"));
             }
             int rounds = Math.clamp(Integer.parseInt(words.get(0)), 0, ROUNDS);
-            Scope scope = key == null ? Scope.RELEASED : key.equals("history") ? Scope.HISTORY : Scope.KEYS;
+            Scope scope = "history".equals(key) ? Scope.HISTORY : Scope.KEYS;
             return new Digests(rounds, first, words.subList(2, words.size()), scope);
         }
     }

@@ -34,7 +34,7 @@ interface EventLog {
      * @param start offset of the oldest event that is kept
      * @param end offset of the next event
      * @param committed the offset of the last {@link #commit}; 0 if there is none
-     * @param isMarked whether all shards kept marks at that commit
+     * @param isMarked whether all shards kept marks at that commit; false only for commits of format level 2
      */
     record Extent(String log, int partitions, long start, long end, long committed, boolean isMarked) {}
 
@@ -59,6 +59,6 @@ interface EventLog {
     /** Returns the next events, in order within each partition. It may wait a moment for them. */
     List<Entry> poll() throws IOException;
 
-    /** Notes up to where all shards have the events. Older relays go on there. The note may get lost. */
-    void commit(Map<Partition, Long> offsets, boolean isMarked);
+    /** Notes up to where all shards have the events. The note may get lost. */
+    void commit(Map<Partition, Long> offsets);
 }

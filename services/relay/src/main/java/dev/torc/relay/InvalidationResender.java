@@ -4,7 +4,6 @@ import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.TagHistory;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
@@ -75,45 +74,14 @@ record InvalidationResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic
             batch.send(partition.first(), Event.Retold.BEGINNING);
         }
         SlotMap map = nodes.slots();
-        if (hasOlderNode(map)) {
-            forgetTagged(slots, batch);
-        } else {
-            Reading reading = sendTags(map.primaries(), partitions, batch);
-            slots.stream().forEach(slot -> floors[slot] = reading.floorOf(map.primary(slot)));
-            for (Node primary : map.primaries()) {
-                SlotSet own = slots.within(SlotSet.of(map.slotsOf(primary)));
-                sendPatterns(reading.patterns.getOrDefault(primary, List.of()), own, batch);
-            }
+        Reading reading = sendTags(map.primaries(), partitions, batch);
+        slots.stream().forEach(slot -> floors[slot] = reading.floorOf(map.primary(slot)));
+        for (Node primary : map.primaries()) {
+            SlotSet own = slots.within(SlotSet.of(map.slotsOf(primary)));
+            sendPatterns(reading.patterns.getOrDefault(primary, List.of()), own, batch);
         }
         batch.await();
         return floors;
-    }
-
-    private boolean hasOlderNode(SlotMap map) throws IOException {
-        for (Node primary : map.primaries()) {
-            if (!keepsHistory(nodes, primary)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns false for a node of format level 3 or lower. It neither tells invalidations again nor takes them. */
-    static boolean keepsHistory(Nodes nodes, Node node) throws IOException {
-        RespValue reply = nodes.callAt(node, "REGION", "HISTORY", 0);
-        if (reply.isError() && ShardLayout.isOfOlderNode(reply.text())) {
-            return false;
-        }
-        RefusedException.check(node.address(), reply);
-        return true;
-    }
-
-    private void forgetTagged(SlotSet slots, OwnTopic.Batch batch) throws IOException {
-        for (SlotSet partition : Topics.byPartition(slots, topic.partitions())) {
-            for (Event.Forget range : Event.Forget.all(partition, Reason.LOST_TAGS)) {
-                batch.send(range.firstSlot(), range);
-            }
-        }
     }
 
     private Reading sendTags(List<Node> primaries, List<SlotSet> partitions, OwnTopic.Batch batch) throws IOException {

@@ -32,7 +32,7 @@ final class KafkaLog implements EventLog, AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration ANSWER = Duration.ofSeconds(10);
 
-    /** The metadata of a committed offset if all shards keep marks. */
+    /** The metadata of a committed offset, which says that the shards keep marks. */
     private static final String MARKED = "marks";
 
     private final Consumer<byte[], byte[]> consumer;
@@ -139,10 +139,10 @@ final class KafkaLog implements EventLog, AutoCloseable {
     }
 
     @Override
-    public void commit(Map<Partition, Long> offsets, boolean isMarked) {
+    public void commit(Map<Partition, Long> offsets) {
         Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
-        offsets.forEach((partition, offset) -> commits.put(
-                Objects.requireNonNull(share.get(partition)), new OffsetAndMetadata(offset, isMarked ? MARKED : "")));
+        offsets.forEach((partition, offset) ->
+                commits.put(Objects.requireNonNull(share.get(partition)), new OffsetAndMetadata(offset, MARKED)));
         consumer.commitAsync(commits, (_, problem) -> {
             if (problem != null) { // the next one says the same again
                 LOG.debug("Cannot commit offsets to Kafka: {}", problem.getMessage());

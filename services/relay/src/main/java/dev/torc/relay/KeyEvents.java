@@ -27,7 +27,7 @@ record KeyEvents(Nodes nodes, OwnTopic topic, Traffic traffic) {
         if (!replaced.isEmpty()) {
             // Another region has replaced these changes. If it loses its write, it must not go back behind them.
             Refused states = add("STATE", replaced, batch, new ArrayList<>());
-            if (!states.keys.isEmpty() && !ShardLayout.isOfOlderNode(states.error)) {
+            if (!states.keys.isEmpty()) {
                 refused = new Refused(
                         Stream.concat(refused.keys.stream(), states.keys.stream())
                                 .toList(),
@@ -47,11 +47,10 @@ record KeyEvents(Nodes nodes, OwnTopic topic, Traffic traffic) {
         tooLarge.forEach(_ -> traffic.tooLarge());
         OwnTopic.Batch invalidations = topic.batch();
         Refused refused = add("OUTDATED", tooLarge, invalidations, new ArrayList<>());
-        List<byte[]> left = new ArrayList<>(invalidations.await()); // their names alone are too large
-        if (!refused.keys.isEmpty() && !ShardLayout.isOfOlderNode(refused.error)) {
+        List<byte[]> left = invalidations.await(); // their names alone are too large
+        if (!refused.keys.isEmpty()) {
             throw new IOException(refused.error);
         }
-        left.addAll(refused.keys);
         OwnTopic.Batch slots = topic.batch();
         for (byte[] key : left) {
             int slot = Slots.of(key);

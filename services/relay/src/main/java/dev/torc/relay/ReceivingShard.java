@@ -6,11 +6,8 @@ import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.Marks;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One shard of the own region, and its offsets in one source. The offsets here run ahead of those in the shard until
@@ -35,8 +32,7 @@ final class ReceivingShard {
     /** The marks of the partitions that this relay reads. */
     private final SortedMap<Integer, Marks.Mark> marks = new TreeMap<>();
 
-    /** Null for a node of a release that keeps no marks. */
-    private @Nullable String token;
+    private String token;
 
     private String log;
     private int partitions;
@@ -47,8 +43,7 @@ final class ReceivingShard {
     /** Whether the shard mends after events were lost. It then waits for the source's history too. */
     private boolean lacksHistory;
 
-    private ReceivingShard(
-            Nodes nodes, Node primary, String source, @Nullable String token, SlotSet slots, Marks found) {
+    private ReceivingShard(Nodes nodes, Node primary, String source, String token, SlotSet slots, Marks found) {
         this.nodes = nodes;
         this.primary = primary;
         this.source = source;
@@ -57,16 +52,12 @@ final class ReceivingShard {
         this.found = found;
         this.log = found.log();
         this.heardMs = found.heardMs();
-        this.lacksHistory = token != null && heardMs == 0;
+        this.lacksHistory = heardMs == 0;
     }
 
     /** @throws IOException if the node is not reached, or takes no writes now */
     static ReceivingShard ask(Nodes nodes, Node primary, String source) throws IOException {
         RespValue reply = nodes.callAt(primary, "REGION", "MARKS", source);
-        if (reply.isError() && reply.text().startsWith("ERR unknown subcommand")) {
-            SlotSet slots = SlotSet.of(nodes.slots().slotsOf(primary));
-            return new ReceivingShard(nodes, primary, source, null, slots, Marks.NONE);
-        }
         checked(primary, reply);
         try {
             return new ReceivingShard(
@@ -92,10 +83,6 @@ final class ReceivingShard {
         return slots;
     }
 
-    boolean keepsMarks() {
-        return token != null;
-    }
-
     long heardMs() {
         return heardMs;
     }
@@ -104,20 +91,14 @@ final class ReceivingShard {
         return lacksHistory;
     }
 
-    /** Returns whether the shard can take invalidations that the source tells again. */
-    boolean takesHistory() throws IOException {
-        return keepsMarks() && InvalidationResender.keepsHistory(nodes, primary);
-    }
-
     /**
-     * Takes a partition up. Where a shard has no mark because nodes or relays were too old for marks, Kafka's offset
-     * counts.
+     * Takes a partition up. Where a shard has no mark because the last commit predates marks, Kafka's offset counts.
      *
      * @return false if the log does not have the events that the shard lacks, or has too many of them
      */
     boolean begin(int partition, EventLog.Extent extent, long replayMax) {
         Marks.Mark mark = found.of(partition);
-        boolean adopts = mark.offset() == 0 && (!extent.isMarked() || !keepsMarks());
+        boolean adopts = mark.offset() == 0 && !extent.isMarked();
         long offset = adopts ? extent.committed() : mark.offset();
         log = extent.log();
         marks.put(partition, new Marks.Mark(offset, found.fit(log) ? mark.timeMs() : 0, found.isMending(partition)));
@@ -145,16 +126,14 @@ final class ReceivingShard {
      * The shard has no time until they are mended, which tells later readers that it lacks the history.
      *
      * @param count the partitions of the source's log
-     * @param awaitsHistory false if the shard has forgotten its tagged values instead
+     * @param awaitsHistory false if no invalidations were lost
      */
     void storeGap(int count, boolean awaitsHistory) throws IOException {
         marks.replaceAll((_, mark) -> new Marks.Mark(mark.offset(), 0, true));
         heardMs = 0;
         lacksHistory = awaitsHistory;
-        if (token != null) {
-            RespValue reply = nodes.callAt(primary, "REGION", "MARKS", source, "GAP", token, news(), count);
-            token = checked(primary, reply).item(0).text();
-        }
+        RespValue reply = nodes.callAt(primary, "REGION", "MARKS", source, "GAP", token, news(), count);
+        token = checked(primary, reply).item(0).text();
     }
 
     /** Lets the shard count as behind until the source has sent the replicated keys of its slots again. */
@@ -172,9 +151,7 @@ final class ReceivingShard {
      * @throws ChangedException if the marks here do not hold any more
      */
     void store() throws IOException {
-        if (token != null) {
-            checked(primary, nodes.callAt(primary, "REGION", "MARKS", source, "RAISE", token, news()));
-        }
+        checked(primary, nodes.callAt(primary, "REGION", "MARKS", source, "RAISE", token, news()));
     }
 
     /**
@@ -183,11 +160,7 @@ final class ReceivingShard {
      * @return up to when the shard has everything from the source, in all partitions; 0 if it knows no such region
      */
     long confirm(long confirmedMs) throws IOException {
-        List<Object> words = new ArrayList<>(List.of("REGION", "CLOCK", source, confirmedMs, partitions));
-        if (!keepsMarks()) {
-            marks.headMap(partitions).forEach((partition, mark) -> words.addAll(List.of(partition, mark.timeMs())));
-        }
-        RespValue reply = nodes.callAt(primary, words.toArray());
+        RespValue reply = nodes.callAt(primary, "REGION", "CLOCK", source, confirmedMs, partitions);
         heardMs = reply.isError() ? 0 : reply.integer();
         return heardMs;
     }

@@ -70,7 +70,7 @@ public final class RelayCommand extends TerminalCommand {
     private String mendRate = "20mb";
 
     @Mixin
-    private ServerOptions server = ServerOptions.server().alias("--cluster").required();
+    private ServerOptions server = ServerOptions.server().required();
 
     @Override
     protected int work() throws IOException, InterruptedException {

@@ -45,7 +45,7 @@ record SavedProgress(Producer<byte[], byte[]> producer, String topic) {
         }
     }
 
-    /** Returns the progress in a record, or null if its shard is gone. Released relays save no slots. */
+    /** Returns the progress in a record, or null if its shard is gone. Records of format level 2 have no slots. */
     static @Nullable ShardProgress read(ConsumerRecord<byte[], byte[]> record) {
         if (record.value() == null) {
             return null;

@@ -5,7 +5,6 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.TagHash;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -47,9 +46,6 @@ final class ShardChanges {
 
     /** Slots that others forget in one step. Their databases should not be asked for all values at once. */
     private static final int SLOTS_AT_ONCE = 64;
-
-    /** Stands for the number of the topology, which released nodes do not tell. */
-    private static final long UNNUMBERED = -1;
 
     /** Hears how far a shard is. */
     interface Listener {
@@ -203,12 +199,10 @@ final class ShardChanges {
         }
         boolean isLost = reply.item(3).isNull();
         boolean isEmptied = reply.item(5).integer() == 1;
-        boolean isOlder = reply.items().size() < 8;
         Stretch next = new Stretch();
         next.end = reply.item(1).text();
         next.asOfMs = reply.item(2).integer();
-        SlotSet lately =
-                learnSlots(primary, isOlder ? UNNUMBERED : reply.item(7).integer(), isLost || isEmptied);
+        SlotSet lately = learnSlots(primary, reply.item(7).integer(), isLost || isEmptied);
         next.laterSlots = next.asOfMs > 0 ? lately : progress.slots();
         if (reply.items().size() > 9) {
             next.toAsk.addAll(reply.item(9).items(RespValue::text));
@@ -224,8 +218,7 @@ final class ShardChanges {
         if (!isLost) {
             next.keys = reply.item(3).items(ShardChanges::bytes);
             next.tags.addAll(tags(reply));
-            for (RespValue match :
-                    isOlder ? List.<RespValue>of() : reply.item(6).items()) {
+            for (RespValue match : reply.item(6).items()) {
                 for (SlotSet slots : Topics.byPartition(progress.slots(), topic.partitions())) {
                     next.patterns.add(
                             new Event.Match(bytes(match.item(0)), match.item(1).integer(), slots));
@@ -236,9 +229,6 @@ final class ShardChanges {
     }
 
     private static List<Event.Tag> tags(RespValue reply) throws IOException {
-        if (reply.items().size() < 9) {
-            return reply.item(4).items(half -> Event.Tag.ofReleasedVersion((int) half.integer()));
-        }
         List<Event.Tag> tags = new ArrayList<>();
         List<RespValue> pairs = reply.item(8).items();
         for (int i = 0; i + 1 < pairs.size(); i += 2) {
@@ -347,15 +337,6 @@ final class ShardChanges {
             batch.send(0, new Event.Tags(List.copyOf(now.tags.subList(first, end))));
             traffic.told();
         }
-        if (now.tags.stream().anyMatch(tag -> TagHash.isFamily(tag.hash()))) {
-            List<Event.Forget> ranges = new ArrayList<>();
-            for (SlotSet slots : Topics.byPartition(progress.slots(), topic.partitions())) {
-                ranges.addAll(Event.Forget.all(slots, Reason.FAMILY));
-            }
-            for (Event.Forget range : ranges) {
-                batch.send(range.firstSlot(), range);
-            }
-        }
         KeyEvents.Refused refused = keyEvents.send(now.keys, batch);
         now.patterns.clear();
         now.tags.clear();
@@ -376,10 +357,7 @@ final class ShardChanges {
         hasGap = hasGap && !listener.hasResent();
         ShardLayout known = layout;
         if (!hasGap && done.asOfMs > 0 && known != null) {
-            listener.reached(
-                    shard,
-                    done.asOfMs,
-                    layoutNumber == UNNUMBERED ? Set.of() : known.shards().keySet());
+            listener.reached(shard, done.asOfMs, known.shards().keySet());
         }
         if (clockMs.getAsLong() - savedMs >= SAVE_MS) {
             save();

@@ -2,7 +2,6 @@ package dev.torc.relay;
 
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.RefusedException;
-import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Node;
@@ -19,9 +18,6 @@ record ShardLayout(Map<String, Shard> shards) {
 
     static ShardLayout ask(Nodes nodes, Node asked) throws IOException {
         RespValue reply = nodes.callAt(asked, "REGION", "SHARDS");
-        if (reply.isError() && isOfOlderNode(reply.text())) {
-            return ofOlderNodes(nodes);
-        }
         Map<String, Shard> shards = new LinkedHashMap<>();
         for (RespValue shard : RefusedException.check(asked.address(), reply).items()) {
             String host = shard.item(1).text();
@@ -42,23 +38,6 @@ record ShardLayout(Map<String, Shard> shards) {
     /** Asks the primaries in turn, until one answers. */
     static ShardLayout ask(Nodes nodes) throws IOException {
         return nodes.askAny(primary -> ask(nodes, primary));
-    }
-
-    /** Released nodes name only the shards that have slots, and each primary only its own. */
-    private static ShardLayout ofOlderNodes(Nodes nodes) throws IOException {
-        SlotMap map = nodes.slots();
-        Map<String, Shard> shards = new LinkedHashMap<>();
-        for (Node primary : map.primaries()) {
-            RespValue reply = RefusedException.check(
-                    primary.address(), nodes.callAt(primary, "TORC", "CHANGES", Home.NOWHERE, 1));
-            shards.put(reply.item(0).text(), new Shard(primary, SlotSet.of(map.slotsOf(primary))));
-        }
-        return new ShardLayout(shards);
-    }
-
-    /** Returns whether an error says that the node, or a shard that it has asked, is too old for a subcommand. */
-    static boolean isOfOlderNode(String error) {
-        return error.contains("ERR unknown subcommand");
     }
 
     SlotSet slotsOf(String name) {

@@ -15,9 +15,6 @@ import java.util.List;
  * one more for each few thousand keys. Doing a walk again does no harm.
  */
 final class SlotWalks {
-    /** Begins the error of a node of format level 3 that gets several slots. */
-    private static final String ONLY_ONE_SLOT = "ERR hash slot";
-
     private record Rest(SlotSet slots, long cursor) {}
 
     @FunctionalInterface
@@ -30,31 +27,27 @@ final class SlotWalks {
     /**
      * Returns when the keys that match a pattern are gone.
      *
-     * @return false if a node is of a release that cannot do it. It only hears of the keys that the other region had
      * @throws IOException if some keys may be left
      */
-    static boolean match(Nodes nodes, String origin, Event.Match match) throws IOException {
+    static void match(Nodes nodes, String origin, Event.Match match) throws IOException {
         Command command = rest ->
                 NodeClient.words("REGION", "MATCH", match.pattern(), match.asOfMs(), rest.slots, rest.cursor, origin);
-        return walk(nodes, match.slots(), command).isEmpty();
+        walk(nodes, match.slots(), command);
     }
 
     /**
      * Returns when the old tagged values are gone that another region does not have.
      *
-     * @return the slots of the nodes that are too old for that
      * @throws IOException if some values may be left
      */
-    static SlotSet retain(Nodes nodes, String origin, Event.Living living) throws IOException {
+    static void retain(Nodes nodes, String origin, Event.Living living) throws IOException {
         Command command = rest ->
                 NodeClient.words("REGION", "RETAIN", living.floor(), rest.slots, rest.cursor, living.list(), origin);
-        return walk(nodes, living.slots(), command);
+        walk(nodes, living.slots(), command);
     }
 
-    /** Returns the slots of the nodes that do not know the command. */
-    private static SlotSet walk(Nodes nodes, SlotSet slots, Command command) throws IOException {
+    private static void walk(Nodes nodes, SlotSet slots, Command command) throws IOException {
         List<Rest> left = byShard(nodes.slots(), slots);
-        List<SlotSet> unknown = new ArrayList<>();
         while (!left.isEmpty()) {
             List<Rest> asked = List.copyOf(left);
             left.clear();
@@ -62,25 +55,19 @@ final class SlotWalks {
                     .map(rest -> new ClusterClient.Request(rest.slots.first(), command.words(rest)))
                     .toList();
             nodes.call(requests, (index, reply) -> {
-                SlotSet of = asked.get(index).slots;
-                if (!reply.isError()) {
-                    left.add(
-                            reply.type() == RespType.INTEGER
-                                    ? new Rest(reply.integer() == 0 ? SlotSet.NONE : of, reply.integer())
-                                    : new Rest(
-                                            parse(reply.item(0).text()),
-                                            reply.item(1).integer()));
-                } else if (ShardLayout.isOfOlderNode(reply.text())) {
-                    unknown.add(of);
-                } else if (reply.text().startsWith(ONLY_ONE_SLOT) && of.count() > 1) {
-                    of.stream().forEach(slot -> left.add(new Rest(SlotSet.range(slot, slot), 0)));
-                } else {
+                if (reply.isError()) {
                     throw new IOException(reply.text());
                 }
+                left.add(
+                        reply.type() == RespType.INTEGER // the reply for a single slot
+                                ? new Rest(
+                                        reply.integer() == 0 ? SlotSet.NONE : asked.get(index).slots, reply.integer())
+                                : new Rest(
+                                        parse(reply.item(0).text()),
+                                        reply.item(1).integer()));
             });
             left.removeIf(rest -> rest.slots.isEmpty());
         }
-        return unknown.stream().reduce(SlotSet.NONE, SlotSet::with);
     }
 
     /** The map may be old. A node then stops at the first slot that it does not have, and the walk goes on there. */

@@ -104,10 +104,11 @@ final class SourceReader {
             }
         }
         if (count > 0) {
-            boolean awaitsHistory = shard.takesHistory();
             // A partition has had other slots if the number of partitions has changed, so all slots are concerned.
-            forget(shard.slots(), awaitsHistory ? Reason.RETOLD_TAGS : Reason.LOST_TAGS);
-            shard.storeGap(count, awaitsHistory);
+            if (delivery.forget(shard.slots(), Reason.RETOLD_TAGS) instanceof String refusal) {
+                throw new RefusedException("the cluster", refusal);
+            }
+            shard.storeGap(count, true);
             LOG.warn(
                     "{} lacks events of {} that cannot be read again. It has dropped its unreplicated"
                             + " values, and counts as behind until the others are repaired",
@@ -115,13 +116,6 @@ final class SourceReader {
                     source);
         }
         return shard;
-    }
-
-    private void forget(SlotSet slots, Reason reason) throws IOException {
-        String refusal = delivery.forget(slots, reason);
-        if (refusal != null) {
-            throw new RefusedException("the cluster", refusal);
-        }
     }
 
     void seek(EventLog log) {
@@ -173,7 +167,7 @@ final class SourceReader {
         if (hasAllShards()) {
             SortedMap<EventLog.Partition, Long> offsets = new TreeMap<>();
             readers.forEach((partition, reader) -> offsets.put(partition, reader.offset()));
-            log.commit(offsets, shards.values().stream().allMatch(ReceivingShard::keepsMarks));
+            log.commit(offsets);
         }
     }
 
@@ -188,12 +182,6 @@ final class SourceReader {
 
     /** Asks for the replicated keys that shards wait for. The source's relay forgets the question if it ends. */
     void askForMending(Receiver.Mending mending, long nowMs) throws IOException {
-        for (PartitionReader reader : readers.values()) {
-            SlotSet untold = reader.unmended(true).within(reader.answers().withoutHistory());
-            forget(untold, Reason.LOST_TAGS);
-            reader.answers().forgot(untold);
-            asked = asked.without(untold);
-        }
         SlotSet wanted = unmended(false);
         if (!wanted.isEmpty() && !asked.isEmpty() && nowMs - askedMs >= askAgainMs.current()) {
             asked = SlotSet.NONE;

@@ -30,7 +30,6 @@ class EventTest {
                 Event.Retold.BEGINNING,
                 new Event.Digests(2, 16_382, List.of("a1", "b2")),
                 new Event.Digests(1, 0, List.of("a1"), Event.Digests.Scope.HISTORY),
-                new Event.Digests(1, 0, List.of("a1"), Event.Digests.Scope.RELEASED),
                 new Event.Clock(4, Map.of("shard-1", 17L), Map.of("us", 5L)));
     }
 

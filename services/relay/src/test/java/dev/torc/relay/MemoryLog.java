@@ -132,7 +132,11 @@ final class MemoryLog implements EventLog {
     }
 
     @Override
-    public void commit(Map<Partition, Long> offsets, boolean isMarked) {
+    public void commit(Map<Partition, Long> offsets) {
+        commit(offsets, true);
+    }
+
+    private void commit(Map<Partition, Long> offsets, boolean isMarked) {
         offsets.forEach((partition, offset) -> {
             partitions.get(partition).committed = offset;
             partitions.get(partition).isMarked = isMarked;

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.SlotMap;
 import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Digests.Scope;
@@ -366,24 +364,6 @@ class ReceiverTest {
         assertThat(us.ask("exists r:own")).isEqualTo(":1");
     }
 
-    @Test
-    void aReleasedRelayHasNoHistorySoTaggedValuesGoAndAreFetchedAgain() throws IOException {
-        loseAnInvalidation();
-
-        answer(Scope.RELEASED);
-        run();
-        assertThat(us.ask("exists r:dead r:own")).isEqualTo(":0");
-        assertThat(vouches(us)).isFalse();
-        RespValue state =
-                callAll(ofEu, "REGION", "STATE", "r:own").values().iterator().next();
-        append("r:own", state.item(0).bytes());
-        answer(Scope.RELEASED);
-        run();
-
-        assertThat(us.ask("exists r:dead") + us.ask("exists r:own")).isEqualTo(":0:1");
-        assertThat(vouches(us)).isTrue();
-    }
-
     @ParameterizedTest
     @CsvSource({"2, 3600000, 0", "2, 0, 3600000", "9999, 0, 0"})
     void aClockThatCannotBeRightCountsForNothing(int partitions, long aheadMs, long heardAheadMs) throws IOException {
@@ -503,33 +483,6 @@ class ReceiverTest {
 
         assertThat(us.ask("get k")).isEqualTo("newest");
         assertThat(vouches(us)).isTrue();
-    }
-
-    @Test
-    void anOlderServerGetsEventsAndTimes() throws IOException {
-        startReceiver(new Nodes() {
-            @Override
-            public SlotMap slots() throws IOException {
-                return ofUs.slots();
-            }
-
-            @Override
-            public void call(List<ClusterClient.Request> requests, ClusterClient.Replies replies) throws IOException {
-                ofUs.call(requests, replies);
-            }
-
-            @Override
-            public RespValue callAt(Node node, Object... words) throws IOException {
-                return words[1].equals("MARKS") ? ofUs.callAt(node, "REGION", "UNKNOWN") : ofUs.callAt(node, words);
-            }
-        });
-        us.ask("set k old");
-        change("k", "new");
-        run();
-
-        assertThat(us.ask("get k")).isEqualTo(MISSING);
-        assertThat(vouches(us)).isTrue();
-        assertThat(receiver.heard()).containsEntry("eu", toldMs);
     }
 
     @Test

@@ -10,8 +10,6 @@ import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.TagHash;
 import dev.torc.topology.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,7 +39,6 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     private List<Integer> tags = List.of();
     private SlotSet slots = SlotSet.range(0, 99);
     private int topology = 1;
-    private boolean isOlder;
     private boolean keptTagged;
     private boolean isHistoryOwed;
     private boolean isKafkaAway;
@@ -110,19 +107,6 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     }
 
     @Test
-    void theSlotIsForgottenIfTheNodeIsTooOldForThat() throws IOException {
-        isOlder = true;
-        changed = List.of("large secret");
-        refusals.put("OUTDATED", "ERR unknown subcommand 'OUTDATED'");
-
-        step();
-
-        int slot = Slots.of("large secret".getBytes(ISO_8859_1));
-        assertThat(forgotten).isEqualTo(SlotSet.range(slot, slot));
-        assertThat(reachedMs).isPositive();
-    }
-
-    @Test
     void aPatternComesAheadOfKeysInEachPartitionOfTheSlotsThatTheShardHadThen() throws IOException {
         step();
         move(SlotSet.range(9_000, 9_001));
@@ -135,25 +119,12 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     }
 
     @Test
-    void theTagsOfAReleasedNodeHaveNoNumbersAndManyComeInSeveralEvents() throws IOException {
-        isOlder = true;
+    void manyTagsComeInSeveralEvents() throws IOException {
         tags = IntStream.rangeClosed(-1, 999).boxed().toList();
 
         step();
 
-        assertThat(sent).containsExactly("1000 tags from ffffffff 0", "1 tags from 3e7 0");
-    }
-
-    @Test
-    void releasedRegionsAreToldToForgetTheShardsSlotsForAFamily() throws IOException {
-        step();
-        move(SlotSet.range(8_000, 9_000));
-        tags = List.of((int) TagHash.ALL_FAMILIES);
-
-        step();
-
-        assertThat(sent)
-                .containsExactly("1 tags from 9d5fa317 0", "family 0-99", "family 8000-8191", "family 8192-9000");
+        assertThat(sent).containsExactly("1000 tags from ffffffffffffffff 7", "1 tags from 3e7 7");
     }
 
     @Test
@@ -250,9 +221,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     public RespValue callAt(Node node, Object... words) throws IOException {
         if (words[1].equals("SHARDS")) {
             List<Object> own = List.of("a", "", 0, slots.toString());
-            return isOlder
-                    ? reply("-ERR unknown subcommand 'SHARDS'")
-                    : reply(topology == 1 ? List.of(own) : List.of(own, List.of("b", "", 2, "")));
+            return reply(topology == 1 ? List.of(own) : List.of(own, List.of("b", "", 2, "")));
         }
         boolean isLost = changed == null || words[2].equals(Home.NOWHERE);
         List<Object> items = List.of(
@@ -263,10 +232,11 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
                 tags,
                 0,
                 patterns.stream().map(pattern -> List.of(pattern, nowMs)).toList(),
-                topology);
+                topology,
+                tags.stream().flatMap(tag -> List.of(tag, 7).stream()).toList());
         changed = List.of();
         patterns = List.of();
-        return reply(isOlder ? items.subList(0, 6) : items);
+        return reply(items);
     }
 
     /** A key's event is the name of the subcommand that has asked for it. */
@@ -339,8 +309,6 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
         } else if (event instanceof Event.Tags(List<Event.Tag> all)) {
             sent.add("%d tags from %x %d"
                     .formatted(all.size(), all.getFirst().hash(), all.getFirst().number()));
-        } else if (event instanceof Event.Forget(int first, int last, Reason reason) && reason == Reason.FAMILY) {
-            sent.add("family " + first + "-" + last);
         } else if (event instanceof Event.Forget range) {
             keptTagged |= range.reason() != Reason.RETOLD_TAGS;
             forgotten = forgotten.with(SlotSet.range(range.firstSlot(), range.lastSlot()));

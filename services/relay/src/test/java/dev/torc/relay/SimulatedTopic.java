@@ -145,7 +145,7 @@ final class SimulatedTopic implements OwnTopic {
         }
 
         @Override
-        public void commit(Map<Partition, Long> offsets, boolean isMarked) {
+        public void commit(Map<Partition, Long> offsets) {
             committed.putAll(offsets);
         }
     }
