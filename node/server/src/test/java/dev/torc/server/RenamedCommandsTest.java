@@ -27,6 +27,7 @@ class RenamedCommandsTest {
                 TestClient client = server.connect()) {
             assertThat(client.ask("config get port")).startsWith("-ERR unknown command 'config'");
             assertThat(client.ask("command info config")).isEqualTo("*1");
+            assertThat(client.reply()).as("its only element").isEqualTo("$-1");
         }
     }
 
