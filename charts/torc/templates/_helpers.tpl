@@ -1,8 +1,5 @@
 {{- /*
 Names and labels. A template for one part of the release takes (list $ "nodes").
-
-`helm upgrade --reuse-values` gives the templates an older chart's values, so they also work where newer values are
-missing: (.Values.tls).enabled, not .Values.tls.enabled.
 */}}
 
 {{- define "torc.name" -}}
@@ -76,17 +73,13 @@ Is "true" if a job has to make the passwords. That is so where the chart cannot 
 {{- end }}
 
 {{- define "torc.follows" -}}
-{{- if or (.Values.follow).database (.Values.follow).kafka }}true{{ end }}
-{{- end }}
-
-{{- define "torc.hasUpdater" -}}
-{{- if ne (toString (.Values.updater).enabled) "false" }}true{{ end }}
+{{- if or .Values.follow.database .Values.follow.kafka }}true{{ end }}
 {{- end }}
 
 {{- /* How a StatefulSet's pods start and are replaced. The null removes what Kubernetes has set by default. */}}
 {{- define "torc.podManagement" -}}
 podManagementPolicy: Parallel
-{{- if include "torc.hasUpdater" . }}
+{{- if .Values.updater.enabled }}
 updateStrategy: {type: OnDelete, rollingUpdate: null}
 {{- end }}
 {{- end }}

@@ -33,7 +33,7 @@ prometheus.io/port: "9121"
 {{- end }}
 
 {{- define "torc.isMonitored" -}}
-{{- if or ((.Values.metrics).serviceMonitor).enabled ((.Values.metrics).podMonitor).enabled }}true{{ end }}
+{{- if or .Values.metrics.serviceMonitor.enabled .Values.metrics.podMonitor.enabled }}true{{ end }}
 {{- end }}
 
 {{- /* Who a pod is, and where it runs. */}}
@@ -84,7 +84,7 @@ topologySpreadConstraints:
 {{- define "torc.pod" -}}
 {{- $root := index . 0 }}
 {{- $part := index . 1 }}
-{{- $tls := ($root.Values.tls).enabled }}
+{{- $tls := $root.Values.tls.enabled }}
 {{- $users := ternary ($root.Values.users | default dict) dict (eq $part "nodes") }}
 {{- include "torc.placement" . }}
 {{- $account := (include "torc.podsAccount" $root | fromYaml).name }}
@@ -134,7 +134,7 @@ volumes:
   - name: tls
     secret: {secretName: {{ include "torc.tlsSecret" $root | quote }}}
   {{- end }}
-  {{- if and ($root.Values.tls).publicSecret (eq $part "proxy") }}
+  {{- if and $root.Values.tls.publicSecret (eq $part "proxy") }}
   - name: public-tls
     secret: {secretName: {{ quote $root.Values.tls.publicSecret }}}
   {{- end }}
@@ -220,10 +220,10 @@ volumeMounts:
   {{- if has $part (list "nodes" "managers") }}
   - {name: data, mountPath: /var/lib/torc}
   {{- end }}
-  {{- if ($root.Values.tls).enabled }}
+  {{- if $root.Values.tls.enabled }}
   - {name: tls, mountPath: /etc/torc/tls, readOnly: true}
   {{- end }}
-  {{- if and ($root.Values.tls).publicSecret (eq $part "proxy") }}
+  {{- if and $root.Values.tls.publicSecret (eq $part "proxy") }}
   - {name: public-tls, mountPath: /etc/torc/public-tls, readOnly: true}
   {{- end }}
   {{- if and $root.Values.users (eq $part "nodes") }}

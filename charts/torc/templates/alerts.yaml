@@ -1,4 +1,4 @@
-{{- if ((.Values.metrics).prometheusRule).enabled }}
+{{- if .Values.metrics.prometheusRule.enabled }}
 {{- if not (include "torc.isMonitored" .) }}
 {{- fail "metrics.prometheusRule without a monitor (expected: also metrics.podMonitor.enabled or metrics.serviceMonitor.enabled, whose jobs the alerts watch)" }}
 {{- end }}
@@ -18,7 +18,7 @@
 {{- /* Prometheus does not find a pod that has no machine. Only the chart knows how many there should be. */}}
 {{- $missing := list }}
 {{- $wanted := dict "nodes" (include "torc.nodes" .) "managers" .Values.managers.count "proxy" .Values.proxy.count }}
-{{- if include "torc.follows" . }}{{ $_ := set $wanted "follow" (dig "count" 2 .Values.follow) }}{{ end }}
+{{- if include "torc.follows" . }}{{ $_ := set $wanted "follow" .Values.follow.count }}{{ end }}
 {{- range $part, $count := $wanted }}
 {{- $up := printf "up{job=\"%s-%s\"}" $job $part }}
 {{- $missing = append $missing (printf "%d - (count by (job) (%s) or 0 * absent(%s)) > 0" (int $count) $up $up) }}

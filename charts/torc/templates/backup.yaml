@@ -28,7 +28,7 @@ spec:
                 - {{ .Values.backup.to | quote }}
                 - --keep
                 - {{ .Values.backup.keep | quote }}
-                {{- if (.Values.tls).enabled }}
+                {{- if .Values.tls.enabled }}
                 - --tls-trusted=/etc/torc/tls/ca.crt
                 - --tls-keys=/etc/torc/tls
                 {{- end }}

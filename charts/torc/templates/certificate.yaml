@@ -1,4 +1,4 @@
-{{- if and (.Values.tls).enabled .Values.tls.issuerRef }}
+{{- if and .Values.tls.enabled .Values.tls.issuerRef }}
 {{- $name := include "torc.name" . }}
 apiVersion: cert-manager.io/v1
 kind: Certificate

@@ -8,7 +8,7 @@ data:
     admin-port 9121
     admin-bind 0.0.0.0
     cluster-managers {{ include "torc.managers" . }}
-    {{- if (.Values.tls).enabled }}
+    {{- if .Values.tls.enabled }}
     port 0
     tls-port 6379
     tls-cert-file /etc/torc/tls/tls.crt
@@ -39,7 +39,7 @@ data:
     --managers {{ include "torc.managers" . }}
     --password-file /etc/torc/secret/cluster-password
     --node-password-file /etc/torc/secret/password
-    {{- if (.Values.tls).enabled }}
+    {{- if .Values.tls.enabled }}
     --tls-keys /etc/torc/tls
     --tls-trusted /etc/torc/tls/ca.crt
     {{- end }}

@@ -27,7 +27,7 @@ spec:
           {{- include "torc.container" (list . "console") | nindent 10 }}
           args:
             - console
-            - --nodes
+            - --server
             - {{ include "torc.name" . }}-nodes:6379
             - --bind
             - 0.0.0.0
@@ -39,7 +39,7 @@ spec:
             - --backups
             - {{ . | quote }}
             {{- end }}
-            {{- if (.Values.tls).enabled }}
+            {{- if .Values.tls.enabled }}
             - --tls-trusted=/etc/torc/tls/ca.crt
             - --tls-keys=/etc/torc/tls
             {{- end }}

@@ -1,7 +1,7 @@
 {{- if include "torc.follows" . }}
 {{- $follow := .Values.follow }}
 {{- $name := printf "%s-follow" (include "torc.name" .) }}
-{{- if and $follow.kafka (not $follow.database) (or ($follow.password).secret ($follow.ca).secret) }}
+{{- if and $follow.kafka (not $follow.database) (or $follow.password.secret $follow.ca.secret) }}
 {{- fail "follow.password and follow.ca are for follow.database (expected: Kafka's login and TLS in its properties)" }}
 {{- end }}
 {{- if and $follow.database $follow.kafka }}
@@ -12,7 +12,7 @@
 {{- end }}
 {{- $rules := ternary $follow.rules (toYaml $follow.rules) (kindIs "string" $follow.rules) }}
 {{- $database := $follow.database }}
-{{- if and $database ($follow.ca).secret }}
+{{- if and $database $follow.ca.secret }}
 {{- $mode := ternary "" "sslmode=verify-full&" (contains "sslmode=" $database) }}
 {{- $database = printf "%s%s%ssslrootcert=/etc/torc/follow/ca.crt" $database (ternary "&" "?" (contains "?" $database)) $mode }}
 {{- end }}
@@ -27,7 +27,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {{- include "torc.metadata" (list . "follow" $name $follow) | nindent 2 }}
 spec:
-  replicas: {{ dig "count" 2 $follow }}
+  replicas: {{ $follow.count }}
   # A follower whose checks fail ends soon after its start. It must not replace one that works.
   minReadySeconds: 30
   selector:
@@ -40,12 +40,12 @@ spec:
           projected:
             sources:
               - configMap: {name: {{ $name }}}
-              {{- with ($follow.password).secret }}
+              {{- with $follow.password.secret }}
               - secret:
                   name: {{ quote . }}
                   items: [{key: {{ $follow.password.key | default "password" | quote }}, path: password}]
               {{- end }}
-              {{- with ($follow.ca).secret }}
+              {{- with $follow.ca.secret }}
               - secret:
                   name: {{ quote . }}
                   items: [{key: {{ $follow.ca.key | default "ca.crt" | quote }}, path: ca.crt}]
@@ -62,7 +62,7 @@ spec:
             - {{ printf "--kafka=%s" $follow.kafka | quote }}
             - {{ required "follow.topicPrefix (expected: Debezium's topic.prefix)" $follow.topicPrefix | printf "--topic-prefix=%s" | quote }}
             {{- end }}
-            {{- if ($follow.password).secret }}
+            {{- if $follow.password.secret }}
             - --database-password-file=/etc/torc/follow/password
             {{- end }}
             {{- with $follow.name }}
@@ -72,7 +72,7 @@ spec:
             - --server={{ include "torc.name" . }}-nodes:6379
             - --password-file=/etc/torc/secret/password
             - --cluster-password-file=/etc/torc/secret/cluster-password
-            {{- if (.Values.tls).enabled }}
+            {{- if .Values.tls.enabled }}
             - --tls-trusted=/etc/torc/tls/ca.crt
             - --tls-keys=/etc/torc/tls
             {{- end }}

@@ -1,9 +1,9 @@
 {{- $name := include "torc.name" . }}
-{{- $metrics := .Values.metrics | default dict }}
-{{- if and ($metrics.serviceMonitor).enabled ($metrics.podMonitor).enabled }}
+{{- $metrics := .Values.metrics }}
+{{- if and $metrics.serviceMonitor.enabled $metrics.podMonitor.enabled }}
 {{- fail "metrics.serviceMonitor and metrics.podMonitor (expected: one of them, or Prometheus reads each pod twice)" }}
 {{- end }}
-{{- if ($metrics.serviceMonitor).enabled }}
+{{- if $metrics.serviceMonitor.enabled }}
 # The admin ports have a service of their own, because the clients' services may be open to the outside.
 apiVersion: v1
 kind: Service
@@ -22,7 +22,7 @@ spec:
   selector:
     matchLabels: {{- include "torc.selector" (list . "metrics") | nindent 6 }}
   endpoints: {{- include "torc.endpoints" (list . $metrics.serviceMonitor) | nindent 4 }}
-{{- else if ($metrics.podMonitor).enabled }}
+{{- else if $metrics.podMonitor.enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata: {{- include "torc.metadata" (list . "metrics" $name $metrics.podMonitor) | nindent 2 }}

@@ -25,7 +25,7 @@ spec:
   replicas: {{ include "torc.nodes" . }}
   # All start together, because the cluster begins with all of them.
   {{- include "torc.podManagement" . | nindent 2 }}
-  {{- if (.Values.tls).enabled }}
+  {{- if .Values.tls.enabled }}
   # Clients reach nodes by name. Their caches must have a new pod's address before the next pod hands over to it.
   minReadySeconds: 30
   {{- end }}
@@ -59,7 +59,7 @@ spec:
             - $(MACHINE)
             - --cluster-node-number
             - $(NUMBER)
-            {{- if (.Values.tls).enabled }}
+            {{- if .Values.tls.enabled }}
             - --cluster-announce-hostname
             - $(POD_NAME).{{ $name }}.{{ .Release.Namespace }}.svc
             {{- end }}

@@ -1,4 +1,4 @@
-{{- if and (.Values.tls).publicSecret (not (and .Values.tls.enabled (int .Values.proxy.count))) }}
+{{- if and .Values.tls.publicSecret (not (and .Values.tls.enabled (int .Values.proxy.count))) }}
 {{- fail "tls.publicSecret is for the proxies (expected: tls.enabled, and a proxy.count above 0)" }}
 {{- end }}
 {{- if int .Values.proxy.count }}
@@ -44,7 +44,7 @@ spec:
             {{- if .Values.proxy.splitMulti }}
             - --split-multi
             {{- end }}
-            {{- if (.Values.tls).enabled }}
+            {{- if .Values.tls.enabled }}
             - --port
             - "0"
             - --tls-port

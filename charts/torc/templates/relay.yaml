@@ -1,4 +1,4 @@
-{{- if (.Values.relay).region }}
+{{- if .Values.relay.region }}
 {{- $name := printf "%s-relay" (include "torc.name" .) }}
 apiVersion: apps/v1
 kind: Deployment
@@ -25,7 +25,7 @@ spec:
             - --password-file
             - /etc/torc/secret/password
             - --cluster-password-file=/etc/torc/secret/cluster-password
-            {{- if (.Values.tls).enabled }}
+            {{- if .Values.tls.enabled }}
             - --tls-trusted=/etc/torc/tls/ca.crt
             - --tls-keys=/etc/torc/tls
             {{- end }}

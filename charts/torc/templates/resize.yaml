@@ -48,6 +48,6 @@ spec:
         - name: secret
           secret: {secretName: {{ include "torc.secret" . | quote }}, optional: true}
         - name: tls
-          secret: {secretName: {{ (.Values.tls).secret | default (printf "%s-tls" $name) | quote }}, optional: true}
+          secret: {secretName: {{ .Values.tls.secret | default (printf "%s-tls" $name) | quote }}, optional: true}
         - name: tmp
           emptyDir: {}

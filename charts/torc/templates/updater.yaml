@@ -1,4 +1,4 @@
-{{- if include "torc.hasUpdater" . }}
+{{- if .Values.updater.enabled }}
 {{- $name := printf "%s-updater" (include "torc.name" .) }}
 {{- $managers := printf "%s-managers" (include "torc.name" .) }}
 {{- $nodes := printf "%s-nodes" (include "torc.name" .) }}

@@ -121,11 +121,8 @@ class AllCommandsTest {
                 "cache policy users --server=URL",
                 "script DIR/script.lua --server=URL",
                 "sql --server=URL query",
-                "sql --nodes=URL query",
                 "relay --server=URL --region=eu --kafka=HOST",
-                "relay --cluster=URL --region=eu --kafka=HOST",
                 "backup --server=URL --to=DIR/backups",
-                "backup --from=URL --to=DIR/backups",
                 "warm --from=URL --to=URL",
                 "sync --from=URL --to=URL",
                 "sync check --from=URL --to=URL"

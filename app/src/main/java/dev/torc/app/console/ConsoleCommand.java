@@ -70,7 +70,7 @@ public final class ConsoleCommand extends TerminalCommand {
     private String backups = "torc-backups";
 
     @Mixin
-    private ServerOptions nodes = ServerOptions.server().alias("--nodes").withoutSentinel();
+    private ServerOptions nodes = ServerOptions.server().withoutSentinel();
 
     @Override
     protected int work() throws IOException, InterruptedException {

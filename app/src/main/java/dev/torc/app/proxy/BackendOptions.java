@@ -39,12 +39,6 @@ final class BackendOptions {
                     "the server, or any nodes of its cluster: HOST:PORT,... or redis[s]://[USER:PASSWORD@]HOST:PORT")
     private @Nullable String nodes;
 
-    /** The older name of {@code --server}. picocli also calls this with null, before it reads any option. */
-    @Option(names = "--nodes", converter = ListText.class, hidden = true)
-    void nodes(@Nullable String list) {
-        nodes = list;
-    }
-
     @Option(
             names = "--cluster-managers",
             converter = ListText.class,

@@ -43,9 +43,6 @@ public final class OptionsFile {
             "restore",
             "--server");
 
-    /** Older names of {@code --server}. */
-    private static final Map<String, String> ALIASES = Map.of("backup", "--from", "restore", "--to");
-
     private OptionsFile() {}
 
     /** @throws IOException if a file that the user has named cannot be read */
@@ -67,9 +64,8 @@ public final class OptionsFile {
         if (command.getCommand() instanceof MachineCommand) {
             target = "--dir";
         }
-        boolean hasTarget = has(words, target)
-                || has(words, ALIASES.getOrDefault(words.getFirst(), "--nodes"))
-                || target.equals("--managers") && environment.containsKey("TORC_MANAGERS");
+        boolean hasTarget =
+                has(words, target) || target.equals("--managers") && environment.containsKey("TORC_MANAGERS");
         CommandSpec spec = command.getCommandSpec();
         if (spec.findOption(target) == null || named == null && hasTarget) {
             return arguments;

@@ -192,7 +192,7 @@ class TryClusterTest {
             StringWriter out = new StringWriter();
             new CommandLine(new dev.torc.backup.RestoreCommand())
                     .setOut(new PrintWriter(out))
-                    .execute(saved, "--to", others.start().address());
+                    .execute(saved, "--server", others.start().address());
             assertThat(out.toString()).contains("1 key written", "Setting not restored: timeout 300", "CONFIG SET");
         }
     }

@@ -74,12 +74,12 @@ class ProxyFileTest {
 
     @Test
     void theNodesAreNamedAsInOtherCommands() throws IOException {
-        ProxyOptions options = read("nodes a:1\nnode-tls-trusted ca.pem\n", "--server=rediss://ann:s%40@b:2");
+        ProxyOptions options = read("server a:1\nnode-tls-trusted ca.pem\n", "--server=rediss://ann:s%40@b:2");
         LinkSettings links = options.settings().clients().nodes();
         assertThat(links.user()).isEqualTo("ann");
         assertThat(links.password()).isEqualTo("s@");
         assertThat(options.settings().nodeTls()).extracting(TlsConfig::caFile).isEqualTo(Path.of("ca.pem"));
-        assertThat(read("server a:1\n", "--nodes=b:2").backends()).contains("b:2");
+        assertThat(read("server a:1\n", "--server=b:2").backends()).contains("b:2");
         assertThatThrownBy(() -> read("server a\nnode-tls\n").settings()).hasMessageStartingWith("--node-tls-trusted");
         assertThatThrownBy(() -> read("server redis://a/1\n").settings()).hasMessageContaining("names a database");
         ProxyOptions other = read("server a:1\nnext-region redis://:secret@b:2\n");
@@ -145,7 +145,7 @@ class ProxyFileTest {
         ProxySettings settings = pools.settings();
         assertThatThrownBy(() -> pools.source(settings))
                 .hasMessage("--route x:=b (expected: PREFIX=NAME, with one of a)");
-        ProxyOptions mixed = read("pool a=h:1\npool-protocol memcached\nmemcached-port 1\nnodes h:2\n");
+        ProxyOptions mixed = read("pool a=h:1\npool-protocol memcached\nmemcached-port 1\nserver h:2\n");
         assertThatThrownBy(() -> mixed.source(settings))
                 .hasMessageStartingWith("--pool-protocol memcached (expected: ");
         ProxyOptions nothing = read("port 1\n");

@@ -26,7 +26,7 @@ final class DropCommand extends TerminalCommand {
     private DatabaseOptions database = new DatabaseOptions();
 
     @Mixin
-    private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
+    private ServerOptions server = ServerOptions.server().withDatabase();
 
     @Override
     protected int work() throws IOException {

@@ -106,7 +106,7 @@ public final class FollowCommand extends TerminalCommand {
     private @Nullable String metrics;
 
     @Mixin
-    private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
+    private ServerOptions server = ServerOptions.server().withDatabase();
 
     @Override
     protected int work() throws IOException, InterruptedException {

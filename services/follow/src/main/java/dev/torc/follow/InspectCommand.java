@@ -71,7 +71,7 @@ final class InspectCommand extends TerminalCommand {
     private boolean asJson;
 
     @Mixin
-    private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
+    private ServerOptions server = ServerOptions.server().withDatabase();
 
     @Override
     protected int work() throws IOException {

@@ -92,7 +92,7 @@ final class Region implements AutoCloseable {
                         System.getProperty("java.class.path"),
                         RelayProcess.class.getName(),
                         "--region=" + name,
-                        "--cluster=127.0.0.1:" + port,
+                        "--server=127.0.0.1:" + port,
                         "--kafka=" + brokers,
                         "--quiet")
                 .inheritIO()

@@ -79,7 +79,7 @@ public final class SqlCommand extends TerminalCommand {
     private @Nullable Integer database;
 
     @Mixin
-    private ServerOptions server = ServerOptions.server().alias("--nodes").withDatabase();
+    private ServerOptions server = ServerOptions.server().withDatabase();
 
     @Override
     protected int work() throws IOException {

@@ -30,7 +30,7 @@ class SqlCommandTest extends WithShop {
     void aResultThatIsCutOffFailsTheCommand() {
         CommandRunner run = CommandRunner.run(
                 new SqlCommand(),
-                "--nodes",
+                "--server",
                 shop.address(),
                 "--rows=2",
                 "--timeout=300",
@@ -42,9 +42,9 @@ class SqlCommandTest extends WithShop {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--rows=0", "--format=xml", "--nodes=127.0.0.1:port", "--memory=1mb"})
+    @ValueSource(strings = {"--rows=0", "--format=xml", "--server=127.0.0.1:port", "--memory=1mb"})
     void aWrongOptionSaysWhatIsExpected(String option) {
-        CommandRunner run = CommandRunner.run(new SqlCommand(), "--nodes", shop.address(), option, "select 1");
+        CommandRunner run = CommandRunner.run(new SqlCommand(), "--server", shop.address(), option, "select 1");
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).contains("(expected: ");
     }

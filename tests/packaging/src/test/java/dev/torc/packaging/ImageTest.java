@@ -91,7 +91,7 @@ class ImageTest {
         try (InstalledServer server = new InstalledServer(container.defaultCommand(), folder)) {
             server.ask("SET", "b", "2");
 
-            String backup = "torc backup --from nodes:" + server.port + " --to /tmp/$(printf 'b\\303\\274cher')";
+            String backup = "torc backup --server nodes:" + server.port + " --to /tmp/$(printf 'b\\303\\274cher')";
             assertThat(container.shell(backup + " >/dev/null && ls /tmp && ls -R /tmp/b*"))
                     .contains("bücher", ".entries");
         }

@@ -86,7 +86,7 @@ class KubernetesTest {
         await().atMost(ControlPlane.PATIENCE).until(() -> claims("kept").size() == 9);
         List<Object> claims = claims("kept");
 
-        cluster.helm("kept", "upgrade", "shop", CHART, "--reuse-values", "--no-hooks");
+        cluster.helm("kept", "upgrade", "shop", CHART, "--reset-then-reuse-values", "--no-hooks");
         assertSamePasswords(secret("kept"), first);
         cluster.helm("kept", "uninstall", "shop");
         assertSamePasswords(secret("kept"), first);

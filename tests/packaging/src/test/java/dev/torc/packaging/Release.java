@@ -34,7 +34,7 @@ final class Release {
 
     /** Upgrades to today's chart, and waits until the StatefulSet controller has acted on it. */
     void upgrade(String... options) throws Exception {
-        helm(List.of("upgrade", "shop", Chart.FOLDER.toString(), "--reuse-values", "--no-hooks"), options);
+        helm(List.of("upgrade", "shop", Chart.FOLDER.toString(), "--reset-then-reuse-values", "--no-hooks"), options);
         for (String part : List.of("managers", "nodes")) {
             await().atMost(ControlPlane.PATIENCE).ignoreExceptions().until(() -> {
                 Map<String, Object> set = cluster.get(setPath(part));

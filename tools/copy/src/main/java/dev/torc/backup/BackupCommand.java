@@ -56,7 +56,7 @@ public final class BackupCommand extends TerminalCommand {
     private boolean dumps;
 
     @Mixin
-    private ServerOptions server = ServerOptions.server().alias("--from");
+    private ServerOptions server = ServerOptions.server();
 
     @Override
     protected int work() throws IOException {

@@ -52,7 +52,7 @@ public final class RestoreCommand extends TerminalCommand {
     private RestoreOptions options = new RestoreOptions();
 
     @Mixin
-    private ServerOptions server = ServerOptions.server().alias("--to");
+    private ServerOptions server = ServerOptions.server();
 
     @Override
     protected int work() throws IOException {

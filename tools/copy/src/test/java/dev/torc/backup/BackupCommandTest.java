@@ -55,7 +55,7 @@ class BackupCommandTest {
             client.select(3);
             client.call("HSET", "h", "field", "value");
         }
-        CommandRunner backup = CommandRunner.run(new BackupCommand(), "--from", address(old), "--to", place);
+        CommandRunner backup = CommandRunner.run(new BackupCommand(), "--server", address(old), "--to", place);
         assertThat(backup.err()).isEmpty();
         assertThat(backup.out()).startsWith(place).contains(": 2 keys, ");
         assertThat(CommandRunner.run(new RestoreCommand(), "--from", place, "--list")
@@ -63,7 +63,7 @@ class BackupCommandTest {
                 .containsPattern("(?m)^20[0-9]{6}T[0-9]{6}Z +[0-9]+ B$");
 
         Node fresh = servers.start();
-        CommandRunner restore = CommandRunner.run(new RestoreCommand(), "--from", place, "--to", address(fresh));
+        CommandRunner restore = CommandRunner.run(new RestoreCommand(), "--from", place, "--server", address(fresh));
         assertThat(restore.err()).isEmpty();
         assertThat(restore.out()).startsWith("2 keys written");
         assertThat(ask(fresh, "GET", "a")).isEqualTo("1");
@@ -74,7 +74,7 @@ class BackupCommandTest {
             client.select(0);
             client.call("DEL", "a"); // database 3 alone still has a key
         }
-        assertThat(CommandRunner.run(new RestoreCommand(), "--from", place, "--to", address(fresh))
+        assertThat(CommandRunner.run(new RestoreCommand(), "--from", place, "--server", address(fresh))
                         .err())
                 .contains("has 1 key (expected: none, or --replace");
     }
@@ -135,7 +135,15 @@ class BackupCommandTest {
         BackupSeries series = new BackupSeries(new FolderStore(Path.of(place)));
         Thread schedule = Thread.ofVirtual()
                 .start(() -> CommandRunner.run(
-                        new BackupCommand(), "--from", address(node), "--to", place, "--every", "2s", "--keep", "1s"));
+                        new BackupCommand(),
+                        "--server",
+                        address(node),
+                        "--to",
+                        place,
+                        "--every",
+                        "2s",
+                        "--keep",
+                        "1s"));
         await().atMost(Duration.ofSeconds(50)).until(() -> series.newest() != null);
         BackupSeries.Item first = series.newest();
         await().atMost(Duration.ofSeconds(50)).until(() -> !series.list().contains(first) && series.newest() != null);

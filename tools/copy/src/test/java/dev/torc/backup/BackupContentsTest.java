@@ -73,7 +73,7 @@ class BackupContentsTest {
 
     private CommandRunner backUp(String... more) {
         List<String> words =
-                new ArrayList<>(List.of("--from", login + source.address(), "--to", directory + "/backups"));
+                new ArrayList<>(List.of("--server", login + source.address(), "--to", directory + "/backups"));
         words.addAll(List.of(more));
         CommandRunner backup = CommandRunner.run(new BackupCommand(), words.toArray(String[]::new));
         assertThat(backup.exitCode()).as(backup.err()).isZero();
@@ -81,7 +81,7 @@ class BackupContentsTest {
     }
 
     private CommandRunner restore(String... more) {
-        List<String> words = new ArrayList<>(List.of("--from", directory + "/backups", "--to", target.address()));
+        List<String> words = new ArrayList<>(List.of("--from", directory + "/backups", "--server", target.address()));
         words.addAll(List.of(more));
         return CommandRunner.run(new RestoreCommand(), words.toArray(String[]::new));
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
  * has it twice, so the options are added by code and not by annotations.
  *
  * <pre>{@code
- * @Mixin ServerOptions server = ServerOptions.server().alias("--nodes"); // --server, --user, ...
+ * @Mixin ServerOptions server = ServerOptions.server(); // --server, --user, ...
  * @Mixin ServerOptions from = ServerOptions.side("from", "the source").required(); // --from, --from-user, ...
  * }</pre>
  */
@@ -33,7 +33,6 @@ public final class ServerOptions {
     private final String name;
     private final String prefix;
     private final String whose;
-    private @Nullable String alias;
     private @Nullable String variable;
     private boolean isRequired;
     private boolean takesDatabase;
@@ -60,12 +59,6 @@ public final class ServerOptions {
      */
     public static ServerOptions side(String side, String whose) {
         return new ServerOptions("--" + side, "--" + side + "-", whose);
-    }
-
-    /** Accepts an older name for the address, which the help does not show. */
-    public ServerOptions alias(String older) {
-        alias = older;
-        return this;
     }
 
     /** Takes the address from this environment variable if no option has it. */
@@ -102,9 +95,6 @@ public final class ServerOptions {
                 whose + ", or any nodes of its cluster: HOST:PORT,... or redis[s]://[USER:PASSWORD@]HOST:PORT"
                         + (takesDatabase ? "[/DB]" : "")
                         + (isRequired && variable == null ? "" : " (default: " + otherwise + ")"));
-        if (alias != null) {
-            add(addresses(alias).hidden(true), "ADDRESS", "the same as " + name);
-        }
         add(option("user", String.class), "NAME", "who logs in at " + whose + " (default: the default user)");
         add(
                 option("password-file", Path.class),
@@ -138,8 +128,8 @@ public final class ServerOptions {
     }
 
     @SuppressWarnings("TypeParameterUnusedInFormals") // as in picocli: the option has its type at run time
-    private <T> @Nullable T value(@Nullable String option) {
-        return option == null ? null : command.findOption(option).<T>getValue();
+    private <T> @Nullable T value(String option) {
+        return command.findOption(option).<T>getValue();
     }
 
     /** Returns the arguments with which another command logs in like this one. They name files, and hold no secret. */
@@ -153,7 +143,7 @@ public final class ServerOptions {
 
     /** Whether the command line has an address. */
     public boolean isGiven() {
-        return value(name) != null || value(alias) != null;
+        return value(name) != null;
     }
 
     /**
@@ -173,11 +163,7 @@ public final class ServerOptions {
      * @throws ParameterException if it is wrong
      */
     public ServerAddress address(int defaultPort) {
-        if (value(name) != null && value(alias) != null) {
-            throw wrong(name + " and " + alias + " are the same option (expected: one of them)");
-        }
-        String option = alias != null && value(alias) != null ? alias : name;
-        List<String> given = value(option);
+        List<String> given = value(name);
         String text = given != null ? String.join(",", given) : variable == null ? null : System.getenv(variable);
         if (isRequired && (text == null || text.isEmpty())) {
             throw wrong(name + " is missing (expected: HOST:PORT or redis://HOST:PORT)");
@@ -186,13 +172,13 @@ public final class ServerOptions {
         try {
             address = ServerAddress.parse(text == null ? LOCAL : text, defaultPort);
         } catch (IllegalArgumentException e) {
-            throw wrong(option + " " + e.getMessage());
+            throw wrong(name + " " + e.getMessage());
         }
         if (!takesDatabase && address.database() != null && address.database() != 0) {
-            throw wrong(option + " names database " + address.database() + " (expected: none, for this command)");
+            throw wrong(name + " names database " + address.database() + " (expected: none, for this command)");
         }
         if (!takesSentinel && address.group() != null) {
-            throw wrong(option + " names a Sentinel (expected: a server's own address, for this command)");
+            throw wrong(name + " names a Sentinel (expected: a server's own address, for this command)");
         }
         return address;
     }

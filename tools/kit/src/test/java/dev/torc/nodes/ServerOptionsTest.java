@@ -24,7 +24,7 @@ class ServerOptionsTest {
         ServerOptions from = ServerOptions.side("from", "the source").required().withDatabase();
 
         @Mixin
-        ServerOptions to = ServerOptions.side("to", "the target").alias("--nodes");
+        ServerOptions to = ServerOptions.side("to", "the target");
 
         @Mixin
         Terminal terminal = new Terminal();
@@ -47,8 +47,8 @@ class ServerOptionsTest {
         CommandRunner run = CommandRunner.run(
                 new TwoSides(),
                 "--from=redis://ann:a@one:1/2",
-                "--nodes=redis://bob:b@two:2",
-                "--nodes=three:3",
+                "--to=redis://bob:b@two:2",
+                "--to=three:3",
                 "--to-user=eve",
                 "--to-password-file=" + file);
         assertThat(run.out().lines()).containsExactly("one:1/2 ann a", "two:2,three:3 eve filed");
@@ -58,8 +58,7 @@ class ServerOptionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             --to=a:1                          | --from is missing
             --from=a:b                        | --from a:b (expected: HOST:PORT
-            --from=a --nodes=redis://b/1      | --nodes names database 1
-            --from=a --to=b --nodes=c         | --to and --nodes are the same option
+            --from=a --to=redis://b/1         | --to names database 1
             --from=a --to-tls-keys=keys.pem   | --to-tls-trusted is missing
             """)
     void wrongOptionsAreNamed(String arguments, String message) {
@@ -69,9 +68,8 @@ class ServerOptionsTest {
     }
 
     @Test
-    void theHelpHidesOlderNames() {
+    void theHelpListsEachSidesOptions() {
         assertThat(CommandRunner.run(new TwoSides(), "--help").out())
-                .contains("--from=ADDRESS", "--from-user", "--to-password-file", "--to-tls-keys")
-                .doesNotContain("--nodes");
+                .contains("--from=ADDRESS", "--from-user", "--to-password-file", "--to-tls-keys");
     }
 }

@@ -31,7 +31,8 @@ class BenchCommandTest {
     private Path directory = Path.of("");
 
     private static CommandRunner bench(FakeServer server, String arguments) {
-        return CommandRunner.run(new BenchCommand(), ("--port " + server.port() + " " + arguments).split(" "));
+        return CommandRunner.run(
+                new BenchCommand(), ("--server 127.0.0.1:" + server.port() + " " + arguments).split(" "));
     }
 
     private static double number(String json, String name) {
@@ -117,7 +118,6 @@ class BenchCommandTest {
             assertThat(run.exitCode()).as(run.err()).isZero();
             assertThat(run.out()).doesNotContain("ann:");
             assertThat(server.seen().getFirst()).containsExactly("AUTH", "ann", "secret");
-            assertThat(bench(server, "--server=redis" + address).err()).startsWith("more than one server");
         }
     }
 
@@ -144,8 +144,8 @@ class BenchCommandTest {
         try (FakeServer server = new FakeServer()) {
             CommandRunner run = CommandRunner.run(
                     new BenchCommand(),
-                    "--port",
-                    server.port(),
+                    "--server",
+                    "127.0.0.1:" + server.port(),
                     "-n",
                     "300",
                     "--mix",
@@ -237,7 +237,7 @@ class BenchCommandTest {
     @Test
     void noServerFailsTheRun() throws IOException {
         int free = FreePort.find();
-        CommandRunner run = CommandRunner.run(new BenchCommand(), "-p", Integer.toString(free));
+        CommandRunner run = CommandRunner.run(new BenchCommand(), "--server", "127.0.0.1:" + free);
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).isEqualToIgnoringNewLines("torc bench: 127.0.0.1:" + free + ": connection refused");
     }

@@ -36,7 +36,7 @@ class ReplayCommandTest {
     }
 
     private static CommandRunner replay(String port, Path trace, String... more) {
-        List<String> arguments = new ArrayList<>(List.of("--port", port, "--quiet"));
+        List<String> arguments = new ArrayList<>(List.of("--server", "127.0.0.1:" + port, "--quiet"));
         arguments.addAll(List.of(more));
         arguments.add(trace.toString());
         return CommandRunner.run(new ReplayCommand(), arguments.toArray(new String[0]));
@@ -155,8 +155,8 @@ class ReplayCommandTest {
             try (FakeServer server = new FakeServer()) {
                 CommandRunner run = CommandRunner.run(
                         new ReplayCommand(),
-                        "--port",
-                        server.port(),
+                        "--server",
+                        "127.0.0.1:" + server.port(),
                         "--quiet",
                         "--limit",
                         "2000",

@@ -161,14 +161,20 @@ class SetupTest {
                 Files.writeString(folder.resolve("password"), "sé cret%\r\n").toString();
 
         try (TestCache cache = new TestCache()) {
-            assertThat(follow("--database", url, "--nodes", cache.address(), rules))
+            assertThat(follow("--database", url, "--server", cache.address(), rules))
                     .isOne();
             assertThat(printed.toString())
                     .contains("password authentication failed")
                     .doesNotContain("mistaken");
 
             assertThat(follow(
-                            "--database", url, "--database-password-file", password, "--nodes", cache.address(), rules))
+                            "--database",
+                            url,
+                            "--database-password-file",
+                            password,
+                            "--server",
+                            cache.address(),
+                            rules))
                     .isOne();
             assertThat(printed.toString()).contains("there is no table products", "CREATE PUBLICATION torc_postgres;");
         }

@@ -149,10 +149,10 @@ class CompressedServerTest {
                 RunningServer target = start("target", "compression no", "user default on nopass ~* &* +@all -config");
                 RunningServer small =
                         start("small", "compression no", "user default on nopass ~* &* +@all -entry|compressed")) {
-            torc(0, new BackupCommand(), "--from", source.address(), "--to", backups);
-            torc(0, new RestoreCommand(), "--from", backups, "--to", target.address());
+            torc(0, new BackupCommand(), "--server", source.address(), "--to", backups);
+            torc(0, new RestoreCommand(), "--from", backups, "--server", target.address());
             assertIntact(target);
-            assertThat(torc(1, new RestoreCommand(), "--from", backups, "--to", small.address()))
+            assertThat(torc(1, new RestoreCommand(), "--from", backups, "--server", small.address()))
                     .contains("evicted", "compression yes");
         }
     }

@@ -85,7 +85,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
         return List.of(
                 "relay",
                 "--region=" + region,
-                "--cluster=" + String.join(",", nodes),
+                "--server=" + String.join(",", nodes),
                 "--kafka=" + broker.address(),
                 "--kafka-config=" + home.resolve("kafka.properties"),
                 "--partitions=3");

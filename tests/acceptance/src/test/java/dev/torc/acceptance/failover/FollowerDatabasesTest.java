@@ -42,7 +42,7 @@ class FollowerDatabasesTest {
             List<RespConnection> shards = List.of(one, other);
             String node = TestCluster.HOST + ":"
                     + cluster.clientPorts().get(cluster.members(0).getFirst());
-            List<String> follow = List.of("follow", "--database", postgres.url(), "--nodes", node, rules.toString());
+            List<String> follow = List.of("follow", "--database", postgres.url(), "--server", node, rules.toString());
             try (TorcProcess _ = TorcProcess.launched(home.resolve("follower.log"), follow)) {
                 catchUp(shards);
                 for (String database : List.of("0", "1", "16")) {

@@ -66,7 +66,7 @@ class FollowerFaultsTest {
                     .map(port -> TestCluster.HOST + ":" + port)
                     .toList();
             List<String> follow =
-                    List.of("follow", "--database", table.url(), "--nodes", String.join(",", nodes), rules.toString());
+                    List.of("follow", "--database", table.url(), "--server", String.join(",", nodes), rules.toString());
             try (TorcProcess follower = TorcProcess.launched(log, follow);
                     VersionedRows rows = new VersionedRows(table, cluster.clientPorts(), SEED)) {
                 for (Blow blow : blows()) {

@@ -36,7 +36,7 @@ class FollowerMissingShardTest {
             Shard healthy = new Shard(cluster, cluster.members(0).getFirst());
             Shard weak = new Shard(cluster, cluster.members(1).getFirst());
             String node = TestCluster.HOST + ":" + cluster.clientPorts().get(healthy.node);
-            List<String> follow = List.of("follow", "--database", postgres.url(), "--nodes", node, rules.toString());
+            List<String> follow = List.of("follow", "--database", postgres.url(), "--server", node, rules.toString());
             try (TorcProcess follower = TorcProcess.launched(log, follow)) {
                 List<Shard> both = List.of(healthy, weak);
 

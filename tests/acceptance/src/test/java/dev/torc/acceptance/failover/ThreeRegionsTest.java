@@ -104,7 +104,7 @@ class ThreeRegionsTest {
         return List.of(
                 "relay",
                 "--region=" + REGIONS.get(region),
-                "--cluster=" + address(region),
+                "--server=" + address(region),
                 "--kafka=" + kafka.address(),
                 "--kafka-config=" + config,
                 "--partitions=2",
@@ -162,7 +162,7 @@ class ThreeRegionsTest {
                 "proxy",
                 "--port=" + port,
                 "--threads=1",
-                "--nodes=" + address(EU),
+                "--server=" + address(EU),
                 "--next-region=" + address(US),
                 "--region-timeout=1500");
         Callable<Boolean> isHome = () -> ask(port, "INFO").contains(address(EU));

@@ -126,7 +126,7 @@ class AddressesTest {
 
     @Test
     void aServerWithoutAPasswordRefusesOnlyANamedOne() throws Exception {
-        assertThat(backup("ca", "--from 127.0.0.1:" + redis.port())).startsWith("0 ");
+        assertThat(backup("ca", "--server 127.0.0.1:" + redis.port())).startsWith("0 ");
         assertThatThrownBy(() ->
                         Cluster.at("redis://:named@127.0.0.1:" + redis.port()).now())
                 .hasMessageContaining("without any password");

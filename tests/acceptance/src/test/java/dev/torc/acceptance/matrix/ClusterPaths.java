@@ -170,10 +170,10 @@ final class ClusterPaths {
         Server target = Cluster.start(play, 0).node();
         play.fill(whenServing(source));
         Tool backup =
-                play.keep(new Tool("backup --from " + source.address() + " --to '" + play.folder("backups") + "'"));
+                play.keep(new Tool("backup --server " + source.address() + " --to '" + play.folder("backups") + "'"));
         play.write(source, 1);
         backup.finish();
-        play.torc("restore --from '" + play.folder("backups") + "' --to "
+        play.torc("restore --from '" + play.folder("backups") + "' --server "
                 + whenServing(target).address());
         return Arrival.at(target);
     }

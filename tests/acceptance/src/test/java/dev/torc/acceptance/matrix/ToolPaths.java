@@ -18,8 +18,8 @@ final class ToolPaths {
     static Arrival backup(Play play) throws Exception {
         Forwarder source = play.gate(play.fill(play.server()), 1);
         Server target = play.usedServer();
-        play.torc("backup --from " + source.address() + " --to '" + play.folder("backups") + "'");
-        play.torc("restore --from '" + play.folder("backups") + "' --to " + target.address());
+        play.torc("backup --server " + source.address() + " --to '" + play.folder("backups") + "'");
+        play.torc("restore --from '" + play.folder("backups") + "' --server " + target.address());
         return Arrival.at(target);
     }
 
@@ -75,8 +75,8 @@ final class ToolPaths {
         Searches.createIndexes(us);
         String relay = "relay --kafka " + broker.address() + " --kafka-config '" + config + "' --partitions 2 --quiet";
         List<Tool> relays = List.of(
-                play.keep(new Tool(relay + " --region eu --cluster " + eu.address())),
-                play.keep(new Tool(relay + " --region us --cluster " + us.address())));
+                play.keep(new Tool(relay + " --region eu --server " + eu.address())),
+                play.keep(new Tool(relay + " --region us --server " + us.address())));
         awaitHeard(relays.getLast(), us, "eu");
         play.fill(eu);
         play.write(eu, 0.3);

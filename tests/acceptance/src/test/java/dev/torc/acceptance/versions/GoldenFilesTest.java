@@ -119,7 +119,7 @@ class GoldenFilesTest {
     void aBackupIsRestored(Build build) throws Exception {
         try (RunningServer server = RunningServer.plain(home)) {
             TorcProcess.run(
-                    home, Build.TODAY, "restore", "--from", build.golden() + "/backup", "--to", server.address());
+                    home, Build.TODAY, "restore", "--from", build.golden() + "/backup", "--server", server.address());
 
             Sample.verify(server.client()::call, build.level);
             ask(server, "INVALIDATE TAG kept");

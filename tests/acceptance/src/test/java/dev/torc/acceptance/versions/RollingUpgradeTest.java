@@ -130,7 +130,7 @@ class RollingUpgradeTest {
                     "proxy",
                     "--port",
                     Integer.toString(proxy.port),
-                    "--nodes",
+                    "--server",
                     cluster.primary(0).address());
             proxy.start(TODAY);
             List<RespReply> replies = List.of(

@@ -20,17 +20,6 @@ public final class EndpointOptions {
     @Mixin
     private ServerOptions server = ServerOptions.server().withoutSentinel().withDatabase();
 
-    @Option(names = "--host", hidden = true)
-    private @Nullable String host;
-
-    @Option(
-            names = {"-p", "--port"},
-            hidden = true)
-    private @Nullable Integer port;
-
-    @Option(names = "--auth", hidden = true)
-    private @Nullable String password;
-
     @Option(
             names = {"-s", "--socket"},
             paramLabel = "PATH",
@@ -64,7 +53,7 @@ public final class EndpointOptions {
     public Endpoint endpoint() throws IOException {
         Protocol spoken = resp3 ? Protocol.RESP3 : protocol;
         ServerAddress address = server.address(spoken.defaultPort());
-        if (server.isGiven() && (host != null || port != null || socket != null)) {
+        if (server.isGiven() && socket != null) {
             throw new UsageException("more than one server is named (expected: --server alone)");
         }
         if (spoken == Protocol.MEMCACHED && address.database() != null && address.database() != 0) {
@@ -75,16 +64,15 @@ public final class EndpointOptions {
             throw new UsageException("--socket with TLS (expected: --server, or no TLS)");
         }
         NodeAccess access = server.access(address);
-        String secret = password != null ? password : access.passwordToSend();
         return firstThatAnswers(address.hosts().stream()
                 .map(named -> new Endpoint(
-                        host != null ? host : named.name(),
-                        port != null ? port : named.port(),
+                        named.name(),
+                        named.port(),
                         socket,
                         tls,
                         spoken,
                         access.user(),
-                        spoken == Protocol.MEMCACHED ? null : secret,
+                        spoken == Protocol.MEMCACHED ? null : access.passwordToSend(),
                         address.database(),
                         Duration.ofSeconds(Math.max(1, timeoutSeconds))))
                 .toList());
