@@ -2,15 +2,54 @@ package dev.torc.server.session;
 
 import dev.torc.protocol.reply.Deferral;
 import dev.torc.server.session.HeldReplies.Need;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Flags the replies of a shared connection that are not safe yet, instead of holding back its output. See
- * {@link Deferral}. The flagged replies of one turn share a hold, whose end sends their verdicts.
+ * {@link Deferral}. The flagged replies of one turn share a verdict.
  */
 final class DeferredReplies {
+    /** Generous, because these turns keep no output, and the limit delays all clients of a proxy. */
+    private static final int TURNS_MAX = 1 << 14;
+
+    private static final byte[] CONFIRMED = {Deferral.CONFIRMED};
+    private static final byte[] UNCERTAIN = {Deferral.UNCERTAIN};
+
+    private final class Verdict extends HeldReplies.Turn {
+        private int replies;
+        private byte @Nullable [] bytes;
+
+        @Override
+        Session session() {
+            return session;
+        }
+
+        @Override
+        void release() {
+            decide(CONFIRMED);
+        }
+
+        @Override
+        void endUncertain() {
+            decide(UNCERTAIN);
+        }
+
+        private void decide(byte[] outcome) {
+            bytes = outcome;
+            while (verdicts.peek() instanceof Verdict first && first.bytes instanceof byte[] decided) {
+                spare = verdicts.remove();
+                for (int i = 0; i < first.replies; i++) {
+                    session.output.write(decided, 0, 1);
+                }
+            }
+            session.wakeIfOpen();
+        }
+    }
+
     private final Session session;
-    private final ReplyHolds holds;
+    private final ArrayDeque<Verdict> verdicts = new ArrayDeque<>();
+    private @Nullable Verdict spare;
 
     private @Nullable Need need;
     private long position = Long.MIN_VALUE;
@@ -21,19 +60,19 @@ final class DeferredReplies {
 
     DeferredReplies(Session session) {
         this.session = session;
-        this.holds = new ReplyHolds(session);
     }
 
     /**
      * Flags a command's reply if it must wait.
      *
      * @param mark where the reply begins in the output
-     * @param elsewhere see {@link Session#takeNeed}
+     * @param elsewhere see {@link TurnNeeds#take}
      */
     void commandEnded(long mark, long elsewhere) {
-        if (session.takeNeed(elsewhere) instanceof Need own) {
+        TurnNeeds needs = session.context.needs;
+        if (needs.take(session, elsewhere) instanceof Need own) {
             need = need == null ? own : need.and(own);
-            position = Math.max(position, session.neededPosition);
+            position = Math.max(position, needs.position());
             isFlagDue = true;
         }
         if (isFlagDue && session.output.flagAsDeferred(mark)) {
@@ -44,8 +83,12 @@ final class DeferredReplies {
 
     void turnEnded() {
         if (flagged > 0 && need instanceof Need all) {
-            LoopContext context = session.context;
-            context.held.add(holds.addDeferred(flagged, position, context.server.nanoTime()), all);
+            Verdict verdict = spare == null ? new Verdict() : spare;
+            spare = null;
+            verdict.replies = flagged;
+            verdict.bytes = null;
+            verdicts.add(verdict);
+            session.context.held.add(verdict, all, position);
             flagged = 0;
             if (!isFlagDue) {
                 need = null;
@@ -55,6 +98,6 @@ final class DeferredReplies {
     }
 
     boolean hasRoom() {
-        return holds.hasRoomForDeferred();
+        return verdicts.size() < TURNS_MAX;
     }
 }

@@ -6,7 +6,6 @@ import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.persistence.LoopLog;
-import dev.torc.server.session.ReplyHolds.Hold;
 import dev.torc.transport.EventLoop;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -41,13 +40,28 @@ public final class HeldReplies {
         }
     }
 
+    /** A session's turn that waits here. */
+    abstract static class Turn {
+        /** The journal position that must be safe. */
+        private long position;
+
+        private long sinceNs;
+
+        abstract Session session();
+
+        abstract void release();
+
+        /** Tells the client that the writes were made, but are not known to be as safe as the settings ask. */
+        abstract void endUncertain();
+    }
+
     private static final Need[] NEEDS = Need.values();
 
     private final ServerState server;
     private final EventLoop loop;
     private final LoopLog log;
-    private final List<ArrayDeque<Hold>> queues =
-            Arrays.stream(NEEDS).map(_ -> new ArrayDeque<Hold>()).toList();
+    private final List<ArrayDeque<Turn>> queues =
+            Arrays.stream(NEEDS).map(_ -> new ArrayDeque<Turn>()).toList();
     private final Runnable release = this::release;
     private final Runnable askJournal = this::askJournal;
 
@@ -105,10 +119,11 @@ public final class HeldReplies {
         };
     }
 
-    /** Holds a turn's replies until {@link Hold#position} is safe. */
-    void add(Hold hold, Need need) {
-        long position = hold.position();
-        queues.get(need.ordinal()).add(hold);
+    /** Holds a turn's replies until a journal position is safe. */
+    void add(Turn turn, Need need, long position) {
+        turn.position = position;
+        turn.sinceNs = server.nanoTime(); // the turn may have begun before a long script
+        queues.get(need.ordinal()).add(turn);
         any = true;
         if (need == Need.SUCCESSORS) {
             successors().ask(position);
@@ -150,23 +165,23 @@ public final class HeldReplies {
         isReleasing.set(false);
         boolean remain = false;
         for (Need need : NEEDS) {
-            ArrayDeque<Hold> queue = queues.get(need.ordinal());
+            ArrayDeque<Turn> queue = queues.get(need.ordinal());
             release(queue, need);
             remain |= !queue.isEmpty();
         }
         any = remain;
     }
 
-    private void release(ArrayDeque<Hold> queue, Need need) {
-        for (@Nullable Hold first = queue.peek(); first != null; first = queue.peek()) {
-            if (mayGo(first.position(), need)) {
+    private void release(ArrayDeque<Turn> queue, Need need) {
+        for (@Nullable Turn first = queue.peek(); first != null; first = queue.peek()) {
+            if (mayGo(first.position, need)) {
                 if (need == Need.SUCCESSORS) {
-                    successors().replied(first.position());
+                    successors().replied(first.position);
                 }
                 queue.remove().release();
             } else if (log.isGivenUp()) {
-                queue.remove().giveUp();
-            } else if (isUnconfirmed(first) && !mayGo(first.position(), need)) {
+                queue.remove().session().breakOff("the disk of the journal does not take its writes");
+            } else if (isUnconfirmed(first) && !mayGo(first.position, need)) {
                 queue.remove().endUncertain();
             } else {
                 break;
@@ -178,13 +193,13 @@ public final class HeldReplies {
      * Returns whether replicas have not confirmed a session's writes in time. Their time begins when this server's disk
      * has the writes. A slow disk or a long script is no error: writers wait for it.
      */
-    private boolean isUnconfirmed(Hold hold) {
+    private boolean isUnconfirmed(Turn turn) {
         long nowNs = server.nanoTime();
-        if (!log.isSynced(hold.position()) || !log.isWritten(hold.position())) {
+        if (!log.isSynced(turn.position) || !log.isWritten(turn.position)) {
             diskLateNs = nowNs;
         }
         long timeoutNs = log.replyTimeoutNs();
-        long waitedNs = nowNs - hold.sinceNs();
+        long waitedNs = nowNs - turn.sinceNs;
         return nowNs - diskLateNs > timeoutNs
                 && waitedNs > timeoutNs
                 && (timeoutNs < 0

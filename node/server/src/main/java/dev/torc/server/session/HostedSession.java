@@ -187,7 +187,7 @@ final class HostedSession implements SessionHost, Connection {
             report();
             if (session.wantsClose() || hosted.mustDisconnect()) {
                 end();
-            } else if (mayDepart && !session.pushes.hasUncommitted()) {
+            } else if (mayDepart && !session.holdsOutput()) {
                 depart();
             } else if (hosted.isStranded()) {
                 recall();

@@ -69,7 +69,7 @@ final class LoopContext {
     final LoopLog log;
     final HeldReplies held;
     final CommitFence fence;
-    final TurnWrites writes;
+    final TurnNeeds needs;
     final KeyspaceReads keyspaceReads;
     final ReplicaMisses misses;
     private RequestLimits limits = RequestLimits.DEFAULT;
@@ -103,7 +103,7 @@ final class LoopContext {
         this.call = new Call(server, reply);
         this.log = persistence.newLoopLog();
         this.held = HeldReplies.create(server, loop, log);
-        this.writes = TurnWrites.of(call);
+        this.needs = new TurnNeeds(log, TurnWrites.of(call), held);
         this.keyspaceReads = KeyspaceReads.of(call);
         this.misses = ReplicaMisses.of(call);
         persistence.onSynced(held::moved);

@@ -5,11 +5,8 @@ import dev.torc.commands.call.client.Mailbox;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Push;
 import dev.torc.transport.Connection;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes what others send to a session's client: messages, invalidations and lines of MONITOR. Any thread may post; the
@@ -19,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * while such a reply is due.
  */
 final class PushWriter {
-    /** The output from an offset on waits for a {@link CommitFence}. */
-    private record Fence(long offset, CompletableFuture<?> passed) {}
-
     private final Session session;
     private final Connection connection;
     private final Client client;
@@ -29,12 +23,6 @@ final class PushWriter {
 
     /** Messages that came while the reply of a command that has waited was due. */
     private List<Push> behindReply = List.of();
-
-    /** Oldest first; null if all messages are committed. */
-    private @Nullable ArrayDeque<Fence> fences;
-
-    /** Where the last reply ends that was written behind a fence. */
-    private long repliesEnd;
 
     PushWriter(Session session, Connection connection) {
         this.session = session;
@@ -51,50 +39,11 @@ final class PushWriter {
         post(() -> write(message), message.length());
     }
 
-    @SuppressWarnings("ReferenceEquality") // the messages of one round share its future
     private void append(Push message) {
         if (session.context.fence.isNeeded()) {
-            ArrayDeque<Fence> queue = fences == null ? new ArrayDeque<>() : fences;
-            fences = queue;
-            CompletableFuture<Boolean> passed = session.context.fence.pass();
-            if (queue.isEmpty() || queue.getLast().passed != passed) {
-                queue.add(new Fence(output.mark(), passed));
-                var _ = passed.thenAccept(session::closeUnlessCommitted).thenRun(this::liftFences);
-            }
+            session.held().addMessage(session.context.fence.pass());
         }
         message.writeTo(output, client.protocol());
-    }
-
-    private void liftFences() {
-        while (fences instanceof ArrayDeque<Fence> queue
-                && queue.getFirst().passed.isDone()) {
-            queue.remove();
-            fences = queue.isEmpty() ? null : queue;
-        }
-        if (!session.broken) {
-            connection.wake();
-        }
-    }
-
-    /** Returns the length of the output's next piece, up to the first uncommitted message. */
-    int committedLength() {
-        return fences == null ? output.pieceLength() : output.pieceLengthBefore(fences.getFirst().offset);
-    }
-
-    /** Notes that the output ends with a reply. */
-    void replied() {
-        if (fences != null) {
-            repliesEnd = output.mark();
-        }
-    }
-
-    /** Whether a reply waits behind an uncommitted message. */
-    boolean holdsReplies() {
-        return fences != null && fences.getFirst().offset < repliesEnd;
-    }
-
-    boolean hasUncommitted() {
-        return fences != null;
     }
 
     /** Writes to the output outside of a command, on the loop. */

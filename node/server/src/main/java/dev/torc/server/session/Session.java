@@ -1,6 +1,5 @@
 package dev.torc.server.session;
 
-import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
@@ -9,7 +8,6 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
-import dev.torc.persistence.LoopLog;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
@@ -27,7 +25,6 @@ import dev.torc.transport.ConnectionHandler;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -76,22 +73,11 @@ class Session implements ConnectionHandler, ClientConnection {
     /** Where in the output this turn's replies begin. */
     private long turnOffset;
 
-    /** Null until the first reply is held. */
-    private @Nullable ReplyHolds holds;
-
-    private boolean held;
+    /** Null until output is first held. */
+    private @Nullable HeldOutput held;
 
     /** Null unless the client shares this connection, and has asked for {@link DeferredReplies}. */
     private @Nullable DeferredReplies deferred;
-
-    /** The log's reply position before the commands that {@link #takeNeed} looks at next. */
-    private long positionBefore;
-
-    /** The journal position that belongs to the last result of {@link #takeNeed}. */
-    long neededPosition;
-
-    /** How many events the output waits for: that the primary has counted misses, or has committed changes. */
-    private int outputHolds;
 
     boolean moreToRun;
     boolean broken;
@@ -255,10 +241,10 @@ class Session implements ConnectionHandler, ClientConnection {
 
     /** Runs complete requests within the turn's budget. Returns the bytes that are done with. */
     private int run(long address, int length) {
-        if (deferred == null && client.acceptsDeferredReplies() && !held) {
+        if (deferred == null && client.acceptsDeferredReplies() && (held == null || !held.hasTurns())) {
             deferred = new DeferredReplies(this);
         }
-        positionBefore = context.log.beginTurn();
+        context.needs.beginTurn();
         long answersBefore = client.commands();
         long elsewhere = goOn();
         if (deferred != null) {
@@ -268,73 +254,26 @@ class Session implements ConnectionHandler, ClientConnection {
         moreToRun |= client.isStopped();
         if (deferred != null) {
             deferred.turnEnded();
-        } else if (takeNeed(elsewhere) instanceof Need need) {
-            holdReplies(need, answersBefore);
+        } else if (context.needs.take(this, elsewhere) instanceof Need need) {
+            context.held.add(held().addTurn(turnOffset, answersBefore), need, context.needs.position());
         }
         if (context.misses.any()) {
-            holdOutputUntil(context.misses.tellPrimary());
+            held().addAllUntil(context.misses.tellPrimary());
         }
         if (context.keyspaceReads.takeAny()) {
-            holdOutputUntil(context.fence.pass().thenAccept(this::closeUnlessCommitted));
+            held().addAllUntil(context.fence.pass().thenAccept(this::closeUnlessCommitted));
         }
-        pushes.replied();
+        if (held != null) {
+            held.replied();
+        }
         return done;
     }
 
-    /**
-     * Returns what the replies since the last call must wait for, so that the changes that they acknowledge or show are
-     * safe, and sets {@link #neededPosition}. Returns null if they may go.
-     *
-     * @param elsewhere where the changes of a blocked command end that was served in an earlier turn, possibly of this
-     *     same loop; otherwise {@link Long#MIN_VALUE}
-     */
-    @Nullable Need takeNeed(long elsewhere) {
-        LoopLog log = context.log;
-        long after = Math.max(log.replyPosition(), elsewhere);
-        boolean wroteUnsafe = (after > positionBefore || elsewhere > Long.MIN_VALUE) && !log.mayTellOf(after);
-        long gated = wroteUnsafe ? after : Long.MIN_VALUE;
-        TurnWrites writes = context.writes;
-        if (writes.excludesFills()) {
-            log.wroteAfterAll();
+    HeldOutput held() {
+        if (held == null) {
+            held = new HeldOutput(this);
         }
-        long promised = log.promised();
-        long confirmed = writes.end(client)
-                ? log.endOfAll()
-                : promised > Long.MIN_VALUE && writes.confirmsAllButFills() ? promised : Long.MIN_VALUE;
-        long unconfirmed = context.held.ifUnconfirmed(confirmed);
-        long unwritten = promised > Long.MIN_VALUE && !log.isWritten(promised) ? promised : Long.MIN_VALUE;
-        neededPosition = Math.max(Math.max(log.takeUnsafeSeen(), gated), Math.max(unconfirmed, unwritten));
-        positionBefore = log.beginTurn();
-        // Any command may evict. A replica that was held for that would wait for its own acknowledgement, and a
-        // session link must have its reply when this turn ends.
-        if (neededPosition == Long.MIN_VALUE || broken || client.replica() || isSuperseded) {
-            return null;
-        }
-        if (unconfirmed > Long.MIN_VALUE) {
-            return Need.SUCCESSORS;
-        }
-        if (unwritten > Long.MIN_VALUE) {
-            return Need.JOURNAL;
-        }
-        return gated == Long.MIN_VALUE && log.hasReadLeases() ? Need.COMMIT : Need.GATE;
-    }
-
-    private void holdReplies(Need need, long answersBefore) {
-        holds = holds == null ? new ReplyHolds(this) : holds;
-        long nowNs = context.server.nanoTime(); // the turn may have begun before a long script
-        ReplyHolds.Hold hold = holds.add(turnOffset, answersBefore, neededPosition, nowNs);
-        held = true;
-        context.held.add(hold, need);
-    }
-
-    private void holdOutputUntil(CompletableFuture<?> told) {
-        outputHolds++;
-        var _ = told.thenRun(() -> onLoop(() -> {
-            outputHolds--;
-            if (!broken) {
-                connection.wake();
-            }
-        }));
+        return held;
     }
 
     /** Takes the result of a {@link CommitFence} that part of the output waits for. */
@@ -345,29 +284,29 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     boolean holdsReplies() {
-        return held || outputHolds > 0 || pushes.holdsReplies();
+        return held != null && held.hasReplies();
+    }
+
+    /** Whether replies or messages are held. */
+    boolean holdsOutput() {
+        return held != null && !held.isEmpty();
     }
 
     private boolean mayExecute() {
-        return outputHolds == 0
-                && !pushes.holdsReplies()
-                && (!held || mayRunAhead())
+        return (held == null || held.hasRoom() && (!held.hasTurns() || mayRunAhead()))
                 && (deferred == null || deferred.hasRoom());
     }
 
     private boolean mayRunAhead() {
-        return Objects.requireNonNull(holds).hasRoom()
-                && !client.isStopped()
-                && !(connection instanceof HostedSession host && host.hasUnreportedState());
+        return !client.isStopped() && !(connection instanceof HostedSession host && host.hasUnreportedState());
     }
 
-    /** See {@link ReplyHolds#sentAnswers}. */
+    /** See {@link HeldOutput#sentAnswers}. */
     long sentAnswers() {
-        return held ? Objects.requireNonNull(holds).sentAnswers() : -1;
+        return held == null ? -1 : held.sentAnswers();
     }
 
-    void holdsChanged(boolean areAny) {
-        held = areAny;
+    void wakeIfOpen() {
         if (!broken) {
             connection.wake();
         }
@@ -382,7 +321,7 @@ class Session implements ConnectionHandler, ClientConnection {
             output.truncate(offset);
             byte[] error = Errors.OUTCOME_UNKNOWN.encoded(client.protocol() == Reply.MEMCACHED);
             output.write(error, 0, error.length);
-            pushes.replied();
+            held().replied();
             client.closeAfterReply(true);
         }
     }
@@ -485,14 +424,13 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public int outputLength() {
-        if (broken || outputHolds > 0) {
+        if (broken) {
             return 0;
         }
-        if (held) {
-            int released = lent == null ? Objects.requireNonNull(holds).releasedLength() : 0;
-            return released == 0 ? 0 : Math.min(released, pushes.committedLength());
+        if (lent != null) {
+            return holdsReplies() ? 0 : lent.pieceLength();
         }
-        return lent != null ? lent.pieceLength() : pushes.committedLength();
+        return held == null || held.isEmpty() ? output.pieceLength() : held.releasedLength();
     }
 
     @Override
