@@ -27,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +134,38 @@ class TryClusterTest {
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(run("status", "--json", managers))
                             .contains("\"state\": \"OUT_OF_MEMORY\"", "\"complete\": false", "Largest: queue:mail"));
+        }
+    }
+
+    @Test
+    void aClusterShrinksByEvictingCacheEntriesButNotState() throws IOException {
+        TryPlan plan = TryPlan.of(2, 0, 0, FreePort.forTryCluster(2), directory);
+        try (TryCluster _ = TryCluster.start(plan, false, news -> {});
+                ClusterObserver observer = ManagerAccess.observe(plan)) {
+            awaitComplete(observer);
+            String managers = "--managers=" + plan.managers().connectString();
+            run("config", "set", "maxmemory", "4mb", managers);
+            String value = "v".repeat(50_000);
+            List<Node> nodes = observer.look().nodes(); // one of them owns each key, and the other redirects
+            for (int i = 0; i < 110; i++) {
+                for (Node node : nodes) {
+                    ask(node, "LPUSH", "key:" + i, value);
+                }
+            }
+            String[] shrink = {"resize", "--shards=1", "--evict", "--dry-run", managers};
+            StringWriter errors = new StringWriter();
+            assertThat(new CommandLine(new ClusterCommand())
+                            .setErr(new PrintWriter(errors))
+                            .execute(shrink))
+                    .isOne();
+            assertThat(errors.toString()).contains("state, which is never evicted, does not fit into 1 shard");
+
+            for (int i = 0; i < 110; i++) {
+                for (Node node : nodes) {
+                    ask(node, "SET", "key:" + i, value);
+                }
+            }
+            assertThat(run(shrink)).contains("The cluster is to have 1 shard");
         }
     }
 
