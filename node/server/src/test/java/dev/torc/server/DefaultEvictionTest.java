@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A full server with no memory setting, on a machine that has room for 2 MB of data. */
@@ -195,6 +197,20 @@ class DefaultEvictionTest {
         client.expect("DEL", "queue:mail");
         assertThat(info("eviction_status")).isEqualTo("ok");
         floodWithCacheEntries();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"user:NAME:cart, user:*", "cart:NAME@example.com, cart:*", "v2:cart:NAME, v2:cart:*"})
+    void aWarningNamesThePrefixWhateverTheIdentifiersLookLike(String pattern, String prefix) {
+        for (int i = 0; i < LIMIT * 6 / 10 / LARGE.length(); i++) {
+            String name = Integer.toString(i)
+                    .chars()
+                    .mapToObj(digit -> Character.toString(digit - '0' + 'a'))
+                    .collect(Collectors.joining());
+            client.expect("RPUSH", pattern.replace("NAME", name), LARGE);
+        }
+
+        await().untilAsserted(() -> assertThat(info("eviction_largest_keys")).startsWith(prefix + " ("));
     }
 
     @Test

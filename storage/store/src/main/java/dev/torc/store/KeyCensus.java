@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,21 +33,30 @@ public final class KeyCensus {
         }
     }
 
-    private record Name(int db, String text) {}
+    private record Name(int db, String text) {
+        /** Returns the next shorter prefix, which is this one if it is the shortest. */
+        Name parent() {
+            Matcher shorter = PARENT.matcher(text);
+            return shorter.lookingAt() ? new Name(db, shorter.group() + "*") : this;
+        }
+    }
 
     private static final int SEGMENTS = 8;
     private static final int RECORDS_PER_SEGMENT = 32;
     private static final int NAME_BYTES = 64;
     private static final int GROUPS = 3;
 
-    /** A key with this fraction of its class's bytes is named, instead of being counted under its prefix. */
+    /** A key or prefix with this fraction of its class's bytes is named. A smaller one counts under its prefix. */
     private static final double NAMED_SHARE = 0.1;
 
     /** Databases with a smaller fraction of the partition's bytes are skipped, and smaller groups are not reported. */
     private static final double NEGLIGIBLE_SHARE = 0.02;
 
-    /** Up to the last separator before the first digit, or else up to that digit. */
-    private static final Pattern PREFIX = Pattern.compile("\\D*[:_./-]|\\D*");
+    /** Up to the last separator, or else up to the first digit. */
+    private static final Pattern PREFIX = Pattern.compile(".*[:_./-]|\\D*", Pattern.DOTALL);
+
+    /** A prefix without its last segment, or else up to its first digit. */
+    private static final Pattern PARENT = Pattern.compile(".*[:_./-](?=..)|\\D*(?=\\d)", Pattern.DOTALL);
 
     private final Keyspace keyspace;
     private final KeyClass keyClass;
@@ -78,12 +88,30 @@ public final class KeyCensus {
 
     /** Returns the largest groups, the largest first. */
     public List<Group> largest() {
-        return bytesByName.entrySet().stream()
+        return merged().entrySet().stream()
                 .map(each -> new Group(each.getKey().db, escaped(each.getKey().text), each.getValue()))
                 .filter(group -> group.bytes >= NEGLIGIBLE_SHARE * classBytes)
                 .sorted(Comparator.comparingLong(Group::bytes).reversed())
                 .limit(GROUPS)
                 .toList();
+    }
+
+    /** Merges small groups into shorter prefixes, so that any part of a name may be an identifier. */
+    private Map<Name, Long> merged() {
+        Map<Name, Long> merged = new HashMap<>();
+        TreeMap<Name, Long> open = new TreeMap<>(Comparator.<Name>comparingInt(name -> name.text.length())
+                .thenComparing(Name::text)
+                .thenComparingInt(Name::db));
+        open.putAll(bytesByName);
+        while (open.pollLastEntry() instanceof Map.Entry<Name, Long> longest) {
+            Name name = longest.getKey();
+            if (longest.getValue() >= NAMED_SHARE * classBytes || name.parent().equals(name)) {
+                merged.put(name, longest.getValue());
+            } else {
+                open.merge(name.parent(), longest.getValue(), Long::sum);
+            }
+        }
+        return merged;
     }
 
     private void examine(Partition partition, int db, Index index) {
