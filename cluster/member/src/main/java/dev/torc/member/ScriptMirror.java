@@ -107,7 +107,7 @@ final class ScriptMirror implements AutoCloseable {
                 return true;
             } catch (IOException e) {
                 if (!(e instanceof ErrorReplyException refusal)
-                        || refusal.text().matches("(LOADING|BUSY|MASTERDOWN) .*")) {
+                        || refusal.kind().isTemporary()) {
                     return false;
                 }
                 if (!hasWarned) {

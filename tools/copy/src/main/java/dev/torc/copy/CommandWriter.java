@@ -1,8 +1,8 @@
 package dev.torc.copy;
 
 import dev.torc.nodes.Cluster;
-import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.terminal.Problem;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -23,7 +23,7 @@ final class CommandWriter implements AutoCloseable {
     CommandWriter(Cluster cluster, BiConsumer<Command, String> failed) throws IOException {
         this.cluster = cluster;
         this.failed = (command, why) -> {
-            if (RefusedException.isForTheMoment(why)) {
+            if (ErrorKind.of(why).isTemporary()) {
                 cluster.forget();
             }
             failed.accept(command, why);

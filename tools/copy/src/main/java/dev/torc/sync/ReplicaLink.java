@@ -76,13 +76,8 @@ final class ReplicaLink implements AutoCloseable {
             client.send(NodeClient.words("PSYNC", isNew ? "?" : since.history(), isNew ? -1 : since.offset() + 1));
             return client.line();
         } catch (RefusedException e) {
-            throw passes(e) ? e : new NoFeedException(client.address(), e);
+            throw e.isForTheMoment() ? e : new NoFeedException(client.address(), e);
         }
-    }
-
-    /** Returns whether a refusal goes away. A replica refuses PSYNC while it has lost its primary. */
-    static boolean passes(RefusedException e) {
-        return e.isForTheMoment() || e.error().startsWith("NOMASTERLINK");
     }
 
     /** Returns whether the source sends a snapshot first. */

@@ -129,7 +129,7 @@ final class SourceSync {
      */
     private static boolean mayPass(IOException e, Copy copy) {
         if (e instanceof RefusedException refused) {
-            return ReplicaLink.passes(refused);
+            return refused.isForTheMoment();
         }
         return copy.wasBegun()
                 && !(e instanceof FatalException)

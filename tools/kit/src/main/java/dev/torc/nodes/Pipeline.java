@@ -1,6 +1,8 @@
 package dev.torc.nodes;
 
+import dev.torc.protocol.client.Redirect;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,7 +122,7 @@ final class Pipeline implements Cluster.Attempt<Boolean> {
                 window.connection.receive();
             }
             RespValue reply = window.connection.receive();
-            if (reply.isError() && RefusedException.isForTheMoment(reply.text())) {
+            if (reply.isError() && ErrorKind.of(reply.text()).isTemporary()) {
                 problem = new RefusedException(window.connection.address(), reply.text());
                 redirect(index, reply.text(), window.node);
                 continue;
@@ -134,13 +136,9 @@ final class Pipeline implements Cluster.Attempt<Boolean> {
         }
     }
 
-    /** Notes the node in an error such as {@code ASK 3999 127.0.0.1:6381}. Without a host it means the same one. */
     private void redirect(int index, String error, Node from) throws IOException {
-        if (error.matches("ASK [0-9]+ \\S*:[0-9]{1,5}")) {
-            int colon = error.lastIndexOf(':');
-            String host = error.substring(error.lastIndexOf(' ') + 1, colon);
-            int port = Integer.parseInt(error.substring(colon + 1));
-            redirects.put(index, client.cluster().access().node(host.isEmpty() ? from.host() : host, port));
+        if (Redirect.parse(error) instanceof Redirect to && to.isAsk()) {
+            redirects.put(index, client.cluster().access().node(to.hostOr(from.host()), to.port()));
         }
     }
 }

@@ -18,6 +18,7 @@ import dev.torc.commands.feature.blocking.Outcome;
 import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.KeySampler;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.SsdTier;
@@ -192,10 +193,10 @@ public final class Dispatcher {
     private boolean refuse(Client client, Verdict.Refuse refusal) {
         if (!(client.hosted() instanceof HostedClient hosted)) {
             replyWith(client, refusal);
-        } else if (HostedClient.isTemporary(refusal.error()) && hosted.retryLater()) {
+        } else if (ErrorKind.of(refusal.error()).isHiddenByProxy() && hosted.retryLater()) {
             return false;
         } else {
-            if (reply.output().discarding() && HostedClient.isTemporary(refusal.error())) {
+            if (reply.output().discarding() && ErrorKind.of(refusal.error()).isHiddenByProxy()) {
                 client.closeAfterReply(true); // a muted client would not learn that an outage has dropped its command
             }
             replyWith(client, HostedSessions.reword(refusal, hosted, call.spec()));

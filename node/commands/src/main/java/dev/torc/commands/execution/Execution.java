@@ -39,6 +39,7 @@ import dev.torc.commands.feature.survey.EditSampler;
 import dev.torc.heap.HeapExhaustedException;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.SlotStatsSetting;
@@ -229,14 +230,15 @@ final class Execution {
         }
     }
 
-    /** Ends a waiting command with an error. */
-    void refuse(BlockedCommand command, String error) {
-        if (command.client.hosted() instanceof HostedClient hosted && HostedClient.isTemporary(error)) {
+    /** Ends a waiting command with an error. Returns false if the client gets none, because its proxy will retry. */
+    boolean refuse(BlockedCommand command, String error) {
+        if (command.client.hosted() instanceof HostedClient hosted && ErrorKind.of(error).isHiddenByProxy()) {
             hosted.strand();
-            return;
+            return false;
         }
         reply.error(error);
         stats.wentOn(command.spec, true, 0);
+        return true;
     }
 
     private void run(CommandSpec spec, CommandHandler handler, Locking locking, long hash, long nowMs) {

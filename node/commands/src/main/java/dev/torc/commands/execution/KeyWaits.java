@@ -199,8 +199,8 @@ public final class KeyWaits implements KeyWaiting {
                     execution.wasServed(command.spec, position);
                 }
                 case Outcome.Refused refused -> {
-                    execution.refuse(command, refused.error().text());
-                    client.closeAfterReply(refused.last());
+                    boolean isAnswered = execution.refuse(command, refused.error().text());
+                    client.closeAfterReply(isAnswered && refused.last());
                 }
                 case Outcome.Plain.TIME_OVER -> timeOver(command, nowMs);
                 case Outcome.Plain.AGAIN -> again(command, nowMs);

@@ -13,6 +13,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.nodes.Work;
 import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -284,7 +285,7 @@ public final class Commands {
             }
             throw e;
         }
-        if (reply.isError() && RefusedException.isWrongLogin(reply.text())) {
+        if (reply.isError() && ErrorKind.of(reply.text()) == ErrorKind.WRONG_LOGIN) {
             return false;
         }
         checked(reply);
@@ -334,7 +335,7 @@ public final class Commands {
             case "QUOTA" -> Problem.TOO_MANY;
             case "WRONGTYPE", "BUSYKEY" -> Problem.CONFLICT;
             case "OOM" -> Problem.UNAVAILABLE;
-            default -> RefusedException.isForTheMoment(error) ? Problem.UNAVAILABLE : Problem.BAD_REQUEST;
+            default -> ErrorKind.of(error).isTemporary() ? Problem.UNAVAILABLE : Problem.BAD_REQUEST;
         };
         return new Problem(status, error);
     }

@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Bytes;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.proxy.client.ClientRequest.State;
 import dev.torc.proxy.hotkeys.Freshness;
 import dev.torc.proxy.link.NodeLink;
@@ -377,7 +378,7 @@ final class RequestQueue {
         if (request.warmsUp && groupsHold()) {
             loop.warmUp().keep(client, request, address, length);
         }
-        if (isError && isUncertain(address, length)) {
+        if (isError && ErrorKind.ofReply(address, length) == ErrorKind.UNCERTAIN) {
             disconnectIfMuted(request);
         }
         NodeLink by = request.answeredBy();
@@ -459,11 +460,6 @@ final class RequestQueue {
     private void drop(ClientRequest request) {
         underWay--;
         request.release();
-    }
-
-    private static boolean isUncertain(long error, int length) {
-        String start = Memory.toLatin1(error, Math.min(length, "-UNCERTAIN ".length()));
-        return start.equals("-UNCERTAIN ") || start.startsWith("-PARTIAL ");
     }
 
     /** Closes the connection of a client that would not hear that its write is or may be lost. */

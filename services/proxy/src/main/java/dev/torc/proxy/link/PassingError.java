@@ -1,6 +1,8 @@
 package dev.torc.proxy.link;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.client.Redirect;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.proxy.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -22,39 +24,23 @@ public record PassingError(String text, @Nullable NodeAddress elsewhere, boolean
      * @return null if the error does not go away, so that the client must get it
      */
     public static @Nullable PassingError of(long address, int length, boolean cluster) {
-        int second = Memory.getByte(address + 1);
-        if (length > LENGTH_MAX || length < 8 || "MACTLRUE".indexOf(second) < 0) {
+        ErrorKind kind = ErrorKind.ofReply(address, length);
+        if (!kind.isHiddenByProxy() || kind == ErrorKind.NOT_PRIMARY && !cluster || length > LENGTH_MAX) {
             return null;
         }
         String text = Memory.toLatin1(address + 1, length - 3);
-        String[] words = text.split(" ", 4);
-        return switch (words[0]) {
-            case "MOVED", "ASK" -> words.length < 3 ? null : redirect(text, words[2], words[0].equals("ASK"));
-            case "CLUSTERDOWN", "TRYAGAIN", "LOADING", "MASTERDOWN" -> new PassingError(text, null, false);
-            case "READONLY" -> cluster ? new PassingError(text, null, false) : null;
-            case "ERR" ->
-                cluster && text.startsWith("ERR WAIT") && text.contains("with replica instances")
-                        ? new PassingError(text, null, false)
-                        : null;
-            case "UNBLOCKED" -> text.contains("state changed") ? new PassingError(text, null, false) : null;
-            default -> null;
-        };
+        // A node may not know the host that it redirects to. The topology does.
+        return kind == ErrorKind.REDIRECT && Redirect.parse(text) instanceof Redirect to && !to.host().isEmpty()
+                ? new PassingError(text, NodeAddress.of(to.host(), to.port()), to.isAsk())
+                : new PassingError(text, null, false);
     }
 
     /** Returns the error for a client, if the reason has not gone in time. The client knows only one server. */
     public String forClient() {
-        return switch (text.split(" ", 2)[0]) {
-            case "MOVED", "ASK" -> "ERR not executed: its key is moving to another node";
-            case "TRYAGAIN", "UNBLOCKED" -> "ERR not executed:" + text.substring(Math.max(0, text.indexOf(' ')));
+        return switch (ErrorKind.of(text)) {
+            case REDIRECT -> "ERR not executed: its key is moving to another node";
+            case INTERRUPTED -> "ERR not executed:" + text.substring(Math.max(0, text.indexOf(' ')));
             default -> text;
         };
-    }
-
-    private static @Nullable PassingError redirect(String text, String to, boolean asking) {
-        try {
-            return new PassingError(text, NodeAddress.parse(to), asking);
-        } catch (IllegalArgumentException e) {
-            return new PassingError(text, null, false); // the node does not know its own host; the topology does
-        }
     }
 }

@@ -117,7 +117,7 @@ public final class AskedUsers implements AutoCloseable {
                 lastProblem = "";
                 return lines;
             } catch (ErrorReplyException e) {
-                if (e.text().startsWith("LOADING") || e.text().startsWith("BUSY")) {
+                if (e.kind().isTemporary()) {
                     problem = node + ": " + e.text(); // it cannot tell now, which deletes no user
                     disconnect();
                     continue;

@@ -2,6 +2,7 @@ package dev.torc.proxy.topology;
 
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.protocol.reply.ErrorKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Queue;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,8 +168,8 @@ public final class IsolationWatch implements AutoCloseable {
      */
     private boolean isHarmless(IOException e) {
         return e instanceof ErrorReplyException error
-                && Stream.of("CLUSTERDOWN", "LOADING", "MASTERDOWN").noneMatch(error.text()::startsWith)
-                && (login.get().secret() == null || !error.text().matches("(WRONGPASS|NOAUTH).*"));
+                && error.kind() != ErrorKind.UNAVAILABLE
+                && (login.get().secret() == null || error.kind() != ErrorKind.WRONG_LOGIN);
     }
 
     private void disconnect() {

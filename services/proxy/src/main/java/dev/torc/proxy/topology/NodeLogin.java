@@ -1,9 +1,9 @@
 package dev.torc.proxy.topology;
 
 import dev.torc.coordination.ClusterSecret;
-import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.transport.ClientSockets;
 import java.io.IOException;
 import java.net.Socket;
@@ -37,7 +37,7 @@ public record NodeLogin(
         try (RespClient client = connect(node)) {
             client.call("PING");
         } catch (IOException e) {
-            if (e instanceof ErrorReplyException refusal && RefusedException.isWrongLogin(refusal.text())) {
+            if (e instanceof ErrorReplyException refusal && refusal.kind() == ErrorKind.WRONG_LOGIN) {
                 throw new IOException(node + " refuses the login: " + refusal.text(), e);
             }
         }

@@ -1,5 +1,6 @@
 package dev.torc.protocol.client;
 
+import dev.torc.protocol.reply.ErrorKind;
 import java.io.IOException;
 
 /** Thrown when the server answers with an error. The message is the error's text. The connection stays usable. */
@@ -14,6 +15,10 @@ public final class ErrorReplyException extends IOException {
     /** The error as the server sent it, without the minus sign. */
     public String text() {
         return text;
+    }
+
+    public ErrorKind kind() {
+        return ErrorKind.of(text);
     }
 
     /** The first word, such as {@code ERR}, {@code MOVED} or {@code NOAUTH}. */

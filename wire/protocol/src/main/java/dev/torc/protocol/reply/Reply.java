@@ -446,7 +446,7 @@ public final class Reply {
 
     private void wroteError(String code) {
         errors.errorReplied(code);
-        hasMutedUncertainty |= output.discarding() && (code.equals("UNCERTAIN") || code.equals("PARTIAL"));
+        hasMutedUncertainty |= output.discarding() && ErrorKind.of(code) == ErrorKind.UNCERTAIN;
     }
 
     /** Returns whether an UNCERTAIN or PARTIAL error was discarded since the last call. */

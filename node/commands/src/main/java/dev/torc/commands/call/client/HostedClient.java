@@ -1,6 +1,5 @@
 package dev.torc.commands.call.client;
 
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -8,9 +7,6 @@ import java.util.function.LongSupplier;
  * its commands wait instead of getting a cluster's temporary errors. Belongs to the client's event loop.
  */
 public final class HostedClient {
-    private static final List<String> TEMPORARY_ERRORS =
-            List.of("MOVED ", "TRYAGAIN ", "CLUSTERDOWN ", "LOADING ", "READONLY ", "MASTERDOWN ");
-
     private static final long RETRY_MS = 5;
 
     /** Errors with less time between them belong to one outage, so a pipeline does not wait once per command. */
@@ -73,10 +69,6 @@ public final class HostedClient {
     }
 
     // ---- temporary errors
-
-    public static boolean isTemporary(String error) {
-        return TEMPORARY_ERRORS.stream().anyMatch(error::startsWith);
-    }
 
     /** Postpones the current command for another attempt. Returns false once the proxy's patience is used up. */
     public boolean retryLater() {

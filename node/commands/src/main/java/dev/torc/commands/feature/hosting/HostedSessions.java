@@ -12,6 +12,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.store.Keyspace;
 import java.util.Objects;
 import java.util.Set;
@@ -180,7 +181,7 @@ public final class HostedSessions {
             client.noteUncertainExec();
             return UNCERTAIN;
         }
-        return refusal.equals(ELSEWHERE) || refusal.error().startsWith("MOVED ")
+        return refusal.equals(ELSEWHERE) || ErrorKind.of(refusal.error()) == ErrorKind.REDIRECT
                 ? new Verdict.Refuse("ERR not executed: the primary is changing", false)
                 : refusal;
     }
