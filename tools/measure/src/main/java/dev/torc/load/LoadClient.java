@@ -1,39 +1,77 @@
 package dev.torc.load;
 
 import dev.torc.load.wire.ClusterSlots;
+import dev.torc.load.wire.Endpoint;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** One simulated client: a connection to the server, or one to each primary of a cluster. */
 final class LoadClient implements AutoCloseable {
-    private final LoadConnection[] connections;
+    /** Opens a connection. */
+    interface Connector {
+        LoadConnection connect(Endpoint server) throws IOException;
+    }
+
+    /**
+     * A request that has got MOVED.
+     *
+     * @param timeNanos when it was first sent or due, so that its latency includes the redirects
+     */
+    record Redirected(int request, long firstKey, long timeNanos, int slot, int redirects) {}
+
+    private final Connector connector;
     private final @Nullable ClusterSlots slots;
+
+    /** By the numbers of the primaries. */
+    private LoadConnection[] connections = {};
 
     /** Number of requests of the current batch that are not written yet. Used by the load loop. */
     int unwritten;
 
-    /**
-     * @param connections one for each of the slots' primaries, in their order; a single one without a cluster
-     * @param slots null without a cluster
-     */
-    LoadClient(List<LoadConnection> connections, @Nullable ClusterSlots slots) {
-        this.connections = connections.toArray(LoadConnection[]::new);
+    /** The requests to send again. They count as in flight, so the pipeline's depth bounds them. */
+    final Queue<Redirected> redirected = new ArrayDeque<>(0);
+
+    /** @param slots null without a cluster */
+    LoadClient(Connector connector, @Nullable ClusterSlots slots) {
+        this.connector = connector;
         this.slots = slots;
-        connections.forEach(connection -> connection.client = this);
+    }
+
+    /** Connects to the servers at the end of the list that have no connection yet. */
+    void connect(List<Endpoint> servers) throws IOException {
+        for (Endpoint server : servers.subList(connections.length, servers.size())) {
+            LoadConnection connection = connector.connect(server);
+            connection.client = this;
+            connections = Arrays.copyOf(connections, connections.length + 1);
+            connections[connections.length - 1] = connection;
+        }
     }
 
     @Nullable ClusterSlots slots() {
         return slots;
     }
 
-    /** Returns the connection for a key of this slot. */
-    LoadConnection to(int slot) {
-        return connections[slots == null ? 0 : slots.bySlot()[slot]];
+    LoadConnection first() {
+        return connections[0];
+    }
+
+    /** Returns the connection for a key of this slot, and opens it if the slot has moved to a new primary. */
+    LoadConnection to(int slot) throws IOException {
+        ClusterSlots cluster = Objects.requireNonNull(slots);
+        int primary = cluster.primaryOf(slot);
+        if (primary >= connections.length) {
+            connect(cluster.primaries());
+        }
+        return connections[primary];
     }
 
     int inFlight() {
-        int sum = 0;
+        int sum = redirected.size();
         for (LoadConnection connection : connections) {
             sum += connection.inFlight();
         }

@@ -2,7 +2,7 @@ package dev.torc.load;
 
 import dev.torc.load.traffic.KeyChooser;
 import dev.torc.load.traffic.RequestTemplate;
-import dev.torc.load.wire.Protocol;
+import dev.torc.load.wire.Endpoint;
 import dev.torc.load.wire.ReplyCounter;
 import dev.torc.load.wire.ServerChannel;
 import java.io.IOException;
@@ -16,6 +16,7 @@ final class LoadConnection implements AutoCloseable {
     /** Largest write in bytes for a batch of small requests. */
     private static final int OUT_BYTES = 64 * 1024;
 
+    private final Endpoint server;
     private final ServerChannel channel;
     private final SelectionKey key;
     private final ReplyCounter scanner;
@@ -26,24 +27,37 @@ final class LoadConnection implements AutoCloseable {
     private final byte[] requests;
 
     private final long[] times;
+
+    /** In a cluster, the first key of each request in the ring, and how often the request was redirected. */
+    private final long[] firstKeys;
+
+    private final byte[] redirects;
     private int head;
     private int tail;
 
     /** The client that uses this connection. */
-    @SuppressWarnings("NullAway.Init") // LoadClient's constructor sets it
+    @SuppressWarnings("NullAway.Init") // LoadClient sets it after connecting
     LoadClient client;
 
-    LoadConnection(ServerChannel channel, Selector selector, Protocol protocol, int inFlight, int maxRequestBytes)
+    /** Connects and logs in. */
+    LoadConnection(Endpoint server, Selector selector, boolean isCluster, int inFlight, int maxRequestBytes)
             throws IOException {
-        this.channel = channel;
+        this.server = server;
+        this.channel = server.connect();
         this.maxRequestBytes = maxRequestBytes;
         key = channel.register(selector, this);
-        scanner = protocol.newCounter();
+        scanner = server.protocol().newCounter();
         long wanted = (long) inFlight * maxRequestBytes;
         out = ByteBuffer.allocateDirect((int) Math.max(maxRequestBytes, Math.min(wanted, OUT_BYTES)));
         int ring = Integer.highestOneBit(Math.max(1, inFlight * 2 - 1));
         requests = new byte[ring];
         times = new long[ring];
+        firstKeys = new long[isCluster ? ring : 0];
+        redirects = new byte[firstKeys.length];
+    }
+
+    Endpoint server() {
+        return server;
     }
 
     int inFlight() {
@@ -60,6 +74,24 @@ final class LoadConnection implements AutoCloseable {
         int at = tail++ & requests.length - 1;
         requests[at] = (byte) request;
         times[at] = timeNanos;
+    }
+
+    /** Remembers how to repeat the request that {@link #add} gets next. Only for a cluster. */
+    void route(long firstKey, int redirectsSoFar) {
+        int at = tail & requests.length - 1;
+        firstKeys[at] = firstKey;
+        redirects[at] = (byte) redirectsSoFar;
+    }
+
+    /** Returns how often the request that the next reply answers was redirected before. */
+    int firstRedirects() {
+        return redirects[head & requests.length - 1];
+    }
+
+    /** Removes the first unanswered request from the ring, to be sent again to the primary of a slot. */
+    LoadClient.Redirected takeFirstFor(int slot) {
+        int at = head++ & requests.length - 1;
+        return new LoadClient.Redirected(requests[at], firstKeys[at], times[at], slot, redirects[at] + 1);
     }
 
     /** Returns the request that the next reply answers. */

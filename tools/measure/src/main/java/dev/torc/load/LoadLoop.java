@@ -5,6 +5,7 @@ import dev.torc.load.traffic.KeyChooser;
 import dev.torc.load.traffic.Routes;
 import dev.torc.load.wire.ClusterSlots;
 import dev.torc.load.wire.ReplyCounter;
+import dev.torc.protocol.client.Redirect;
 import dev.torc.protocol.client.RespType;
 import dev.torc.text.Plural;
 import java.io.IOException;
@@ -42,6 +43,9 @@ final class LoadLoop {
             @Nullable Schedule schedule) {}
 
     private static final int IN_BYTES = 256 * 1024;
+
+    /** A request that is redirected more often counts as an error, because the nodes disagree. */
+    private static final int REDIRECTS_MAX = 5;
 
     /** Longest wait in milliseconds between two checks whether the loop must stop. */
     private static final long WAIT_MILLIS = 100;
@@ -86,7 +90,7 @@ final class LoadLoop {
         this.clients = clients;
         this.task = task;
         this.stallNanos = stallNanos;
-        scanned = clients.getFirst().to(0);
+        scanned = clients.getFirst().first();
         tally = new Tally(task.mix.names());
         quota = task.requests;
     }
@@ -151,7 +155,7 @@ final class LoadLoop {
             touched.add(client);
         }
         for (LoadClient client : touched) {
-            client.flush();
+            pump(client, now);
         }
         touched.clear();
     }
@@ -215,7 +219,9 @@ final class LoadLoop {
             waitingSinceNanos = now;
             answered.setOpaque(answered.getPlain() + before - outstanding);
         }
-        if (task.schedule == null && connection.client.idle()) {
+        if (!connection.client.redirected.isEmpty()) {
+            pump(connection.client, now);
+        } else if (task.schedule == null && connection.client.idle()) {
             startBatch(connection.client, now);
         }
     }
@@ -224,17 +230,29 @@ final class LoadLoop {
         if (scanned.inFlight() == 0) {
             throw new IOException("a reply that no request asked for");
         }
+        if (kind.isError() && followsRedirect()) {
+            return;
+        }
         int request = scanned.firstRequest();
         tally.reply(request, kind, scannedNanos - scanned.takeFirstTime());
         outstanding--;
         if (kind.isError()) {
-            String error = scanned.lastError();
-            tally.errorTexts().add(error);
-            ClusterSlots slots = scanned.client.slots();
-            if (slots != null && error.startsWith("MOVED ")) {
-                slots.moved(error);
-            }
+            tally.errorTexts().add(scanned.lastError());
         }
+    }
+
+    /** Queues the request again if its error is MOVED. Returns false if the error is its answer. */
+    private boolean followsRedirect() {
+        if (scanned.client.slots() instanceof ClusterSlots slots
+                && Redirect.parse(scanned.lastError()) instanceof Redirect moved
+                && !moved.isAsk()
+                && slots.follow(moved, scanned.server())
+                && scanned.firstRedirects() < REDIRECTS_MAX) {
+            scanned.client.redirected.add(scanned.takeFirstFor(moved.slot()));
+            tally.redirects++;
+            return true;
+        }
+        return false;
     }
 
     private void startBatch(LoadClient client, long now) throws IOException {
@@ -248,20 +266,35 @@ final class LoadLoop {
         pump(client, now);
     }
 
-    /** Writes the rest of the client's batch, as far as the sockets take it. */
+    /** Writes the client's redirected requests and the rest of its batch, as far as the sockets take them. */
     private void pump(LoadClient client, long now) throws IOException {
         do {
+            while (!client.redirected.isEmpty() && client.hasRoom()) {
+                repeat(client, client.redirected.remove());
+            }
             while (client.unwritten > 0 && client.hasRoom()) {
                 add(client, now);
                 client.unwritten--;
             }
-        } while (client.flush() && client.unwritten > 0);
+        } while (client.flush() && (client.unwritten > 0 || !client.redirected.isEmpty()));
     }
 
-    private void add(LoadClient client, long timeNanos) {
+    private void add(LoadClient client, long timeNanos) throws IOException {
         int request = task.mix.choose(task.random);
-        int slot = task.keys instanceof Routes routes ? routes.nextSlot() : 0;
-        client.to(slot).add(request, task.mix.template(request), task.keys, task.random, timeNanos);
+        LoadConnection connection = client.first();
+        if (task.keys instanceof Routes routes) {
+            connection = client.to(routes.nextSlot());
+            connection.route(routes.chosen(), 0);
+        }
+        connection.add(request, task.mix.template(request), task.keys, task.random, timeNanos);
+    }
+
+    /** The request keeps its command and its first key. Other keys and the value's size are drawn again. */
+    private void repeat(LoadClient client, LoadClient.Redirected moved) throws IOException {
+        ((Routes) task.keys).repeat(moved.firstKey());
+        LoadConnection connection = client.to(moved.slot());
+        connection.route(moved.firstKey(), moved.redirects());
+        connection.add(moved.request(), task.mix.template(moved.request()), task.keys, task.random, moved.timeNanos());
     }
 
     private void checkStall() throws IOException {

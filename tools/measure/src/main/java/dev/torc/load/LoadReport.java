@@ -34,6 +34,9 @@ record LoadReport(LoadPlan plan, LoadResult result) {
                     "the server did not keep up: %s never sent, and not included in the latencies",
                     Plural.grouped(result.unsent(), "request that was due was", "requests that were due were"));
         }
+        if (tally.redirects > 0) {
+            line(out, "followed %s, included in the latencies", Plural.grouped(tally.redirects, "redirect"));
+        }
         out.append(tally.errorTexts().text());
         return out.toString();
     }
@@ -86,6 +89,7 @@ record LoadReport(LoadPlan plan, LoadResult result) {
                 .put("elapsed_s", result.elapsedNanos() / 1e9)
                 .put("client_cpu_s", result.clientCpuNanos() / 1e9)
                 .put("unsent", result.unsent())
+                .put("redirects", tally.redirects)
                 .put("total", json(tally.total()))
                 .put("requests", commands)
                 .put("errors", tally.errorTexts().counts());

@@ -86,12 +86,9 @@ final class LoadRun implements AutoCloseable {
             clients.add(own);
             int count = (int) share(plan.connections(), thread);
             for (int i = 0; i < count; i++) {
-                List<LoadConnection> connections = new ArrayList<>();
-                for (Endpoint server : servers) {
-                    connections.add(
-                            new LoadConnection(server.connect(), selector, server.protocol(), inFlight, requestBytes));
-                }
-                own.add(new LoadClient(connections, slots));
+                own.add(new LoadClient(
+                        server -> new LoadConnection(server, selector, plan.cluster(), inFlight, requestBytes), slots));
+                own.getLast().connect(servers);
             }
         }
     }

@@ -28,6 +28,9 @@ final class Tally {
     private final List<Row> rows;
     private final ErrorTexts errorTexts = new ErrorTexts();
 
+    /** MOVED replies that were followed. They count as neither answers nor errors. */
+    long redirects;
+
     Tally(List<String> names) {
         rows = names.stream().map(Row::new).toList();
     }
@@ -47,6 +50,7 @@ final class Tally {
             rows.get(i).add(other.rows.get(i));
         }
         errorTexts.add(other.errorTexts);
+        redirects += other.redirects;
     }
 
     List<Row> rows() {

@@ -109,6 +109,55 @@ class BenchCommandTest {
         }
     }
 
+    private static String allSlotsAt(FakeServer primary) {
+        return "*1 *3 :0 :16383 *2 +127.0.0.1 :%s ".formatted(primary.port()).replace(" ", "\r\n");
+    }
+
+    private static String moved(List<String> words, FakeServer to) {
+        return "-MOVED " + slot(words) + " :" + to.port() + "\r\n";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-c 1 -P 1", "-c 3 --threads 2 -P 8", "-c 2 -P 4 --rate 20000", "-c 1 --value-size 100k"})
+    void aRedirectedRequestIsRepeatedAtAPrimaryThatWasUnknown(String shape) throws IOException {
+        try (FakeServer old = new FakeServer();
+                FakeServer next = new FakeServer()) {
+            // SET has moved before the keys are loaded, and GET moves on to a third node.
+            try (FakeServer last = new FakeServer()) {
+                old.answer(words -> switch (words.getFirst()) {
+                    case "CLUSTER" -> allSlotsAt(old);
+                    case "PING" -> null;
+                    default -> moved(words, next);
+                });
+                next.answer(words -> words.getFirst().equals("GET") ? moved(words, last) : null);
+                CommandRunner run = bench(old, shape + " --cluster --load --keys 200 -n 600 --mix get --json");
+                assertThat(run.exitCode()).as(run.err()).isZero();
+                assertThat(next.entries()).hasSize(200);
+                assertThat(last.seen()).hasSize(600);
+                assertThat(number(run.out(), "count")).isEqualTo(600);
+                assertThat(number(run.out(), "errors")).isZero();
+                assertThat(number(run.out(), "redirects"))
+                        .isPositive()
+                        .isLessThan(300)
+                        .isEqualTo(next.seen().size() - 200.0);
+            }
+        }
+    }
+
+    @Test
+    void endlessRedirectsBecomeAnError() throws IOException {
+        try (FakeServer node = new FakeServer()) {
+            node.answer(words -> switch (words.getFirst()) {
+                case "CLUSTER" -> allSlotsAt(node);
+                case "PING" -> null;
+                default -> moved(words, node);
+            });
+            CommandRunner run = bench(node, "--cluster --keys 1 -n 10 -c 1 --mix get");
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(run.out()).contains("followed 50 redirects", "10 × error: MOVED");
+        }
+    }
+
     @Test
     void theServerIsNamedAsInOtherCommands() throws IOException {
         try (FakeServer server = new FakeServer()) {

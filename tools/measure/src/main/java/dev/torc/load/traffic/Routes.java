@@ -34,6 +34,16 @@ public final class Routes implements KeyChooser {
         return Slots.of(address, key.capacity());
     }
 
+    /** Returns the key that {@link #nextSlot} has chosen. */
+    public long chosen() {
+        return first;
+    }
+
+    /** Makes an earlier key the next one. */
+    public void repeat(long earlier) {
+        first = earlier;
+    }
+
     @Override
     public long next() {
         long chosen = first < 0 ? keys.next() : first;

@@ -3,48 +3,67 @@ package dev.torc.load.wire;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.Redirect;
 import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The primary of each slot of a cluster. Several threads use it. A thread may see a change late, which does no harm.
- *
- * @param primaries all primaries
- * @param bySlot for each slot its primary's index in {@code primaries}
+ * Routes the requests of a load run: a {@link SlotMap} as an array of numbered primaries, which redirects update in
+ * place. Thread-safe. A thread may see an update late, which costs it another redirect.
  */
-public record ClusterSlots(List<Endpoint> primaries, short[] bySlot) {
+public final class ClusterSlots {
+    private static final int PRIMARIES_MAX = Slots.COUNT;
+
+    /** Only grows, so that a number keeps its meaning. */
+    private final List<Endpoint> primaries = new ArrayList<>();
+
+    private final short[] bySlot = new short[Slots.COUNT];
+
+    private ClusterSlots(Endpoint asked, SlotMap map) {
+        for (Node primary : map.primaries()) {
+            short number = (short) primaries.size();
+            primaries.add(asked.at(primary.host(), primary.port()));
+            map.slotsOf(primary).stream().forEach(slot -> bySlot[slot] = number);
+        }
+    }
+
     /**
      * Asks a node of the cluster.
      *
      * @throws IOException if the server is in no cluster, or a slot has no primary
      */
     public static ClusterSlots ask(Endpoint node) throws IOException {
-        SlotMap map;
         try (Conversation conversation = node.converse()) {
-            map = SlotMap.of(conversation.call("CLUSTER", "SLOTS"), NodeAccess.node(node.host(), node.port(), false));
+            Node asked = NodeAccess.node(node.host(), node.port(), false);
+            return new ClusterSlots(node, SlotMap.of(conversation.call("CLUSTER", "SLOTS"), asked));
         } catch (ErrorReplyException e) {
             throw new IOException(node.name() + ": " + e.getMessage(), e);
         }
-        List<Node> primaries = map.primaries();
-        short[] bySlot = new short[Slots.COUNT];
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            bySlot[slot] = (short) primaries.indexOf(map.primary(slot));
-        }
-        return new ClusterSlots(primaries.stream().map(node::at).toList(), bySlot);
     }
 
-    /**
-     * Records a redirect such as {@code MOVED 3999 127.0.0.1:6381}. It is ignored if the address is of no known
-     * primary.
-     */
-    public void moved(String error) {
-        String[] words = error.split(" ", -1);
-        for (int i = 0; i < primaries.size() && words.length == 3; i++) {
-            if (primaries.get(i).name().equals(words[2])) {
-                bySlot[Integer.parseInt(words[1])] = (short) i;
+    /** Returns all nodes that are or have been primaries, in the order of their numbers. */
+    public synchronized List<Endpoint> primaries() {
+        return List.copyOf(primaries);
+    }
+
+    /** Returns the number of a slot's primary. */
+    public int primaryOf(int slot) {
+        return bySlot[slot];
+    }
+
+    /** Records a slot's new primary. Returns false if too many primaries are known to add another. */
+    public synchronized boolean follow(Redirect moved, Endpoint sender) {
+        Endpoint primary = sender.at(moved.hostOr(sender.host()), moved.port());
+        if (!primaries.contains(primary)) {
+            if (primaries.size() == PRIMARIES_MAX) {
+                return false;
             }
+            primaries.add(primary);
         }
+        bySlot[moved.slot()] = (short) primaries.indexOf(primary);
+        return true;
     }
 }

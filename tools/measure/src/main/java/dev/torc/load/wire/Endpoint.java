@@ -1,6 +1,5 @@
 package dev.torc.load.wire;
 
-import dev.torc.topology.Node;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -60,8 +59,8 @@ public record Endpoint(
     }
 
     /** Returns another node of the same cluster, with the same login. */
-    Endpoint at(Node node) {
-        return new Endpoint(node.host(), node.port(), null, tls, protocol, user, password, database, timeout);
+    Endpoint at(String nodeHost, int nodePort) {
+        return new Endpoint(nodeHost, nodePort, null, tls, protocol, user, password, database, timeout);
     }
 
     /** Leaves the password out. */
