@@ -126,9 +126,7 @@ final class ScriptMirror implements AutoCloseable {
             int port = server.settings().tls.replication.isOn() ? node.tlsPort() : node.port();
             try (Socket socket = connector.connect(node.host(), port)) {
                 socket.setSoTimeout(Connector.CONNECT_MS);
-                Login.authenticate(socket.getInputStream(), socket.getOutputStream(), server);
-                RespClient client =
-                        new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, REPLY_MAX);
+                RespClient client = Login.client(socket, server, REPLY_MAX);
                 client.call("TORC", "ALONE");
                 for (Offer offer : due) {
                     client.send(

@@ -5,9 +5,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.settings.ReplicationSettings;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.net.Socket;
@@ -38,9 +36,8 @@ public final class Login {
     /** Logs in and reads a section of INFO. The connection can still become a {@link #link}. */
     public static InfoReply info(Socket open, ServerState server, String section) throws IOException {
         configure(open, server);
-        authenticate(open.getInputStream(), open.getOutputStream(), server);
-        RespClient client = new RespClient(open.getInputStream(), open.getOutputStream(), open, INFO_MAX);
-        return InfoReply.parse(client.call("INFO", section).text());
+        return InfoReply.parse(
+                client(open, server, INFO_MAX).call("INFO", section).text());
     }
 
     /**
@@ -51,9 +48,9 @@ public final class Login {
     public static Inbox link(Socket open, ServerState server, String subcommand, List<String> arguments)
             throws IOException {
         configure(open, server);
+        client(open, server, LINE_MAX); // reads nothing ahead, since the server is silent until the next command
         PushbackInputStream in = new PushbackInputStream(open.getInputStream(), 1);
         OutputStream out = open.getOutputStream();
-        authenticate(in, out, server);
         List<String> words = new ArrayList<>(List.of("TORC", subcommand));
         words.addAll(arguments);
         out.write(command(words));
@@ -63,7 +60,8 @@ public final class Login {
         }
         in.unread(first);
         if (first == '-') {
-            throw new IOException(refusal(line(in).substring(1)));
+            throw new IOException(
+                    refusal(new RespClient(in, out, open, LINE_MAX).receive().text()));
         }
         SocketChannel channel = open instanceof SSLSocket ? null : open.getChannel();
         return new Inbox(
@@ -76,23 +74,27 @@ public final class Login {
     /**
      * Logs in at another server: with the cluster's secret if there is one and the other server knows it, otherwise
      * with masteruser and masterauth.
+     *
+     * @param replyBytesMax memory that one reply may take
      */
-    public static void authenticate(InputStream in, OutputStream out, ServerState server) throws IOException {
+    public static RespClient client(Socket open, ServerState server, long replyBytesMax) throws IOException {
+        RespClient client = new RespClient(open.getInputStream(), open.getOutputStream(), open, replyBytesMax);
         byte[] asMember = asMember(server);
         if (asMember != null) {
-            out.write(asMember);
-            if (line(in).startsWith("+")) {
-                return;
+            client.sendEncoded(asMember);
+            if (client.line().startsWith("+")) {
+                return client;
             }
         }
         byte[] asMasterUser = asMasterUser(server);
         if (asMasterUser != null) {
-            out.write(asMasterUser);
-            requireAdmitted(line(in));
+            client.sendEncoded(asMasterUser);
+            requireAdmitted(client.line());
         }
+        return client;
     }
 
-    /** Logs in like the other method of this name, on an event loop. A refusal ends the connection. */
+    /** Logs in like {@link #client}, on an event loop. A refusal ends the connection. */
     public static void authenticate(LineConnection connection, ServerState server, Runnable then) {
         byte[] asMember = asMember(server);
         if (asMember == null) {
@@ -160,25 +162,5 @@ public final class Login {
         return RespClient.encode(words.stream()
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toList());
-    }
-
-    /** Returns a reply of one line without its line end. */
-    public static String line(InputStream in) throws IOException {
-        StringBuilder line = new StringBuilder();
-        for (int c = in.read(); c != '\n'; c = in.read()) {
-            if (c < 0) {
-                throw new EOFException("the connection was closed");
-            }
-            if (line.length() == LINE_MAX) {
-                throw new IOException(NO_LINE);
-            }
-            if (c != '\r') {
-                line.append((char) c);
-            }
-        }
-        if (line.isEmpty()) {
-            throw new IOException("its answer is empty");
-        }
-        return line.toString();
     }
 }

@@ -30,6 +30,8 @@ final class ClientMove {
     /** How long the replica may take to agree, and then the clients to leave. Some notice nothing while idle. */
     private static final int STEP_MS = 2_000;
 
+    private static final int REPLY_MAX = 4 << 10;
+
     private final ServerState server;
     private final Connector connector;
     private final Destination to;
@@ -90,12 +92,7 @@ final class ClientMove {
     private boolean ask(boolean expects) {
         try (Socket socket = connector.connect(to.host(), to.port())) {
             socket.setSoTimeout(STEP_MS);
-            Login.authenticate(socket.getInputStream(), socket.getOutputStream(), server);
-            socket.getOutputStream().write(Login.command(List.of("REPLCONF", "expect-clients", expects ? "1" : "0")));
-            String answer = Login.line(socket.getInputStream());
-            if (!answer.startsWith("+")) {
-                throw new IOException(answer.substring(1));
-            }
+            Login.client(socket, server, REPLY_MAX).call("REPLCONF", "expect-clients", expects ? "1" : "0");
             return true;
         } catch (IOException e) {
             server.log().info("Failover: replica {} is not accepting clients: {}", to, e.getMessage());

@@ -56,8 +56,7 @@ record LostWrites(ServerState server, Connector connector) {
     private long offsetOf(Address address, Epoch epoch) throws IOException {
         try (Socket socket = connector.connect(address.host(), address.port())) {
             socket.setSoTimeout(ANSWER_MS);
-            RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, ANSWER_MAX);
-            Login.authenticate(client.input(), socket.getOutputStream(), server);
+            RespClient client = Login.client(socket, server, ANSWER_MAX);
             InfoReply info = InfoReply.parse(client.call("INFO", "replication").text());
             boolean follows = info.text("role").equals("slave")
                     && info.number("master_sync_in_progress") == 0

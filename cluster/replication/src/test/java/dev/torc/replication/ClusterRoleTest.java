@@ -8,6 +8,7 @@ import dev.torc.links.Login;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
@@ -251,12 +252,12 @@ class ClusterRoleTest {
         Random random = new Random(1);
         byte[] value = new byte[32 << 10];
         try (Socket socket = new Socket("127.0.0.1", primary.port)) {
+            RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket);
             for (int i = 0; i < 32 * megabytes; i++) {
                 random.nextBytes(value);
-                socket.getOutputStream()
-                        .write(Login.command(
-                                List.of("SET", "key:" + i, new String(value, StandardCharsets.ISO_8859_1))));
-                assertThat(Login.line(socket.getInputStream())).isEqualTo("+OK");
+                client.sendEncoded(
+                        Login.command(List.of("SET", "key:" + i, new String(value, StandardCharsets.ISO_8859_1))));
+                assertThat(client.receive().text()).isEqualTo("OK");
             }
         }
     }

@@ -9,6 +9,7 @@ import dev.torc.links.Login;
 import dev.torc.links.MessageType;
 import dev.torc.links.Start;
 import dev.torc.peers.FakeServer;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.store.Change;
 import java.io.IOException;
 import java.io.PushbackInputStream;
@@ -62,7 +63,7 @@ final class OlderReplica implements AutoCloseable {
         int first = in.read();
         in.unread(first);
         if (first == '-') {
-            return Login.line(in);
+            return new RespClient(in, open.getOutputStream(), open).line();
         }
         inbox = new Inbox(in, primary.server().state().keyspace().pages());
         Inbox message = readUntil(MessageType.START);

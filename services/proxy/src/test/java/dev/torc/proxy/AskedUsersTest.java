@@ -30,7 +30,11 @@ class AskedUsersTest {
                         () -> new OneServer(NodeAddress.parse("127.0.0.1:" + node.port())),
                         () -> false,
                         told::add)) {
-            for (String error : List.of("LOADING this node does not know the users", "BUSY running a script", "MASTERDOWN no link", "QUOTA user")) {
+            for (String error : List.of(
+                    "LOADING this node does not know the users",
+                    "BUSY running a script",
+                    "MASTERDOWN no link",
+                    "QUOTA user")) {
                 node.answer(_ -> "-" + error + "\r\n");
                 ask(users);
                 assertThat(told).isEmpty();

@@ -131,28 +131,7 @@ public final class Cluster {
     /** Asks a node by CLUSTER SLOTS. This is the usual {@link Lookup}. */
     public static SlotMap ask(NodeAccess access, Node node) throws IOException {
         try (NodeClient client = access.link(node, ANSWER_MS)) {
-            try {
-                return SlotMap.of(client.call("CLUSTER", "SLOTS"), node);
-            } catch (RefusedException e) {
-                if (!isAlone(client, e)) {
-                    throw e;
-                }
-                return SlotMap.alone(node);
-            }
-        }
-    }
-
-    /** A user who may not run CLUSTER SLOTS must not get one shard's keys as if they were all. */
-    private static boolean isAlone(NodeClient client, RefusedException refusal) throws IOException {
-        if (refusal.error().contains("cluster support disabled")
-                || refusal.error().startsWith("ERR unknown command")) {
-            return true;
-        }
-        try {
-            RespValue mode = client.call("HELLO", "2").get("mode"); // needs no rights
-            return mode == null || !mode.text().equals("cluster");
-        } catch (RefusedException e) {
-            return !refusal.isForTheMoment() && !e.isForTheMoment() && !refusal.isWrongLogin();
+            return client.slots() instanceof RespValue reply ? SlotMap.of(reply, node) : SlotMap.alone(node);
         }
     }
 

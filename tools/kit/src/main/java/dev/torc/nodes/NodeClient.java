@@ -76,8 +76,7 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private void logIn(NodeAccess login) throws IOException {
-        if (login.secret() instanceof String secret
-                && !attempt("AUTH", ClusterSecret.USER, secret).isError()) {
+        if (client.tryToAuthenticate(ClusterSecret.USER, login.secret())) {
             return;
         }
         if (login.tls() != null && "default".equals(login.user()) && login.password() == null) {
@@ -107,6 +106,15 @@ public final class NodeClient implements AutoCloseable {
     public RespValue call(String... words) throws IOException {
         try {
             return client.call(words);
+        } catch (IOException e) {
+            throw named(e);
+        }
+    }
+
+    /** See {@link SlotMap#ask}. */
+    @Nullable RespValue slots() throws IOException {
+        try {
+            return SlotMap.ask(client);
         } catch (IOException e) {
             throw named(e);
         }

@@ -1,6 +1,9 @@
 package dev.torc.nodes;
 
+import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.topology.Node;
@@ -46,6 +49,37 @@ public final class SlotMap {
     /** Creates the map of a server without a cluster. */
     public static SlotMap alone(Node server) {
         return new SlotMap(_ -> server, Map.of(), false, WholeDatabases.NONE);
+    }
+
+    /**
+     * Returns a server's reply to CLUSTER SLOTS, or null if the server is in no cluster.
+     *
+     * @throws ErrorReplyException if it refuses and may be a cluster's node, whose keys must not be taken for all keys
+     */
+    public static @Nullable RespValue ask(RespClient server) throws IOException {
+        try {
+            return server.call("CLUSTER", "SLOTS");
+        } catch (ErrorReplyException refusal) {
+            if (isAlone(server, refusal)) {
+                return null;
+            }
+            throw refusal;
+        }
+    }
+
+    private static boolean isAlone(RespClient server, ErrorReplyException refusal) throws IOException {
+        if (refusal.text().contains("cluster support disabled")) {
+            return true;
+        }
+        try {
+            return !(server.call("HELLO", "2").get("mode") instanceof RespValue mode
+                    && mode.text().equals("cluster"));
+        } catch (ErrorReplyException e) {
+            // Other proxies implement neither command, and before Redis 6.2 an ACL can forbid both.
+            return refusal.kind() == ErrorKind.PERMANENT && e.kind() == ErrorKind.PERMANENT;
+        } catch (IOException e) {
+            throw new IOException(refusal.text(), e); // a server at maxclients disconnects after its error
+        }
     }
 
     /**

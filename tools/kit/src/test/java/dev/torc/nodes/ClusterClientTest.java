@@ -58,7 +58,16 @@ class ClusterClientTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MOVED 1 127.0.0.1:1", "CLUSTERDOWN down", "BUSY script", "UNCERTAIN lease", "LOADING", "QUOTA user", "ERR not executed: no node"})
+    @ValueSource(
+            strings = {
+                "MOVED 1 127.0.0.1:1",
+                "CLUSTERDOWN down",
+                "BUSY script",
+                "UNCERTAIN lease",
+                "LOADING",
+                "QUOTA user",
+                "ERR not executed: no node"
+            })
     void whatIsRefusedForTheMomentGoesToTheNextPrimary(String error) throws IOException {
         try (FakeServer old = new FakeServer();
                 FakeServer next = new FakeServer()) {

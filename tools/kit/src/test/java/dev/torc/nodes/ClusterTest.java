@@ -43,7 +43,8 @@ class ClusterTest {
     @Test
     void onlyAServerWithoutAClusterGetsAllSlots() throws IOException {
         try (FakeServer server = new FakeServer()) {
-            for (String error : new String[] {"NOPERM not for you", "LOADING the dataset"}) {
+            for (String error :
+                    new String[] {"NOPERM not for you", "LOADING the dataset", "ERR unknown command 'CLUSTER'"}) {
                 refuse(server, error, "cluster");
                 assertThatThrownBy(at(server)::now).hasMessageContaining(error);
                 refuse(server, error, "standalone");

@@ -62,8 +62,7 @@ final class MessageLink implements AutoCloseable {
 
     private void follow(Socket open) throws IOException {
         open.setSoTimeout(SILENCE_MS);
-        RespClient client = new RespClient(open.getInputStream(), open.getOutputStream(), open, MESSAGE_MAX);
-        Login.authenticate(client.input(), open.getOutputStream(), server);
+        RespClient client = Login.client(open, server, MESSAGE_MAX);
         client.call("TORC", "MESSAGES", "SHARDS", peer.sameShard() ? "yes" : "no");
         while (!closed) {
             RespValue received;

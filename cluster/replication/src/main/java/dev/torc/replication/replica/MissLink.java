@@ -5,10 +5,9 @@ import dev.torc.commands.call.environment.ReplicaMiss;
 import dev.torc.commands.call.environment.Replication.Primary;
 import dev.torc.links.Connector;
 import dev.torc.links.Login;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import dev.torc.protocol.client.Redirect;
+import dev.torc.protocol.client.RespClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +20,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +37,7 @@ public final class MissLink implements AutoCloseable {
     private static final int PAUSE_MS = 20;
     private static final int PAUSE_MAX_MS = 500;
     private static final long WARNING_PAUSE_MS = 60_000;
-    private static final Pattern MOVED = Pattern.compile("-MOVED \\d+ (.*):(\\d{1,5})");
+    private static final int REPLY_MAX = 4 << 10;
 
     private record Address(String host, int port) {}
 
@@ -71,7 +68,7 @@ public final class MissLink implements AutoCloseable {
 
     private @Nullable Address connected;
     private @Nullable Socket socket;
-    private @Nullable InputStream in;
+    private @Nullable RespClient client;
 
     /** @param primary returns the primary that this server follows, or null if it leads */
     public MissLink(ServerState server, Connector connector, Supplier<@Nullable Primary> primary) {
@@ -183,7 +180,6 @@ public final class MissLink implements AutoCloseable {
 
     /** Returns whether the answer is final. */
     private boolean take(Report report, String answer, boolean wasLate, Address from) {
-        Matcher moved = MOVED.matcher(answer);
         if (answer.matches(":\\d{1,9}")) {
             long loadMs = Long.parseLong(answer.substring(1));
             isSilent = false;
@@ -192,9 +188,8 @@ public final class MissLink implements AutoCloseable {
                 return true;
             }
             report.miss.onLoadTime().accept(loadMs);
-        } else if (moved.matches()) {
-            String host = moved.group(1).isEmpty() ? from.host : moved.group(1);
-            again(report, new Address(host, Integer.parseInt(moved.group(2))));
+        } else if (Redirect.parse(answer.substring(1)) instanceof Redirect moved && !moved.isAsk()) {
+            again(report, new Address(moved.hostOr(from.host), moved.port()));
             return false;
         } else if (answer.startsWith("-ERR") || answer.startsWith("-NOPERM") || answer.startsWith("-NOAUTH")) {
             warn(answer.substring(1)); // an older version, or a user without the right
@@ -221,22 +216,19 @@ public final class MissLink implements AutoCloseable {
     // ---- the connection
 
     private List<String> exchange(Address to, List<Report> reports, List<Boolean> areLate) throws IOException {
-        Socket open = connect(to);
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        RespClient open = connect(to);
         for (int i = 0; i < reports.size(); i++) {
             ReplicaMiss miss = reports.get(i).miss;
             if (selects(reports, i)) {
-                all.writeBytes(Login.command(List.of("SELECT", Integer.toString(miss.db()))));
+                open.send("SELECT", Integer.toString(miss.db()));
             }
-            all.writeBytes(command(miss, areLate.get(i)));
+            open.sendEncoded(command(miss, areLate.get(i)));
         }
-        open.getOutputStream().write(all.toByteArray());
-        InputStream replies = Objects.requireNonNull(in);
         List<String> answers = new ArrayList<>();
         String selected = "+OK";
         for (int i = 0; i < reports.size(); i++) {
-            selected = selects(reports, i) ? Login.line(replies) : selected;
-            String answer = Login.line(replies);
+            selected = selects(reports, i) ? open.line() : selected;
+            String answer = open.line();
             answers.add(selected.startsWith("+") ? answer : selected);
         }
         return answers;
@@ -257,28 +249,27 @@ public final class MissLink implements AutoCloseable {
         return Login.command(words);
     }
 
-    private Socket connect(Address to) throws IOException {
-        Socket open = socket;
-        if (open != null && to.equals(connected)) {
-            return open;
+    private RespClient connect(Address to) throws IOException {
+        if (client != null && to.equals(connected)) {
+            return client;
         }
         disconnect();
         if (to.host.isEmpty()) {
             throw new IOException("this server has no primary now");
         }
-        open = connector.connect(to.host, to.port);
+        Socket open = connector.connect(to.host, to.port);
         socket = open;
         connected = to;
         open.setTcpNoDelay(true);
         open.setSoTimeout(REPLY_MS);
-        in = new BufferedInputStream(open.getInputStream());
-        Login.authenticate(in, open.getOutputStream(), server);
-        return open;
+        client = Login.client(open, server, REPLY_MAX);
+        return client;
     }
 
     private void disconnect() {
         Connector.close(socket);
         socket = null;
+        client = null;
     }
 
     @Override

@@ -232,7 +232,8 @@ final class Execution {
 
     /** Ends a waiting command with an error. Returns false if the client gets none, because its proxy will retry. */
     boolean refuse(BlockedCommand command, String error) {
-        if (command.client.hosted() instanceof HostedClient hosted && ErrorKind.of(error).isHiddenByProxy()) {
+        if (command.client.hosted() instanceof HostedClient hosted
+                && ErrorKind.of(error).isHiddenByProxy()) {
             hosted.strand();
             return false;
         }

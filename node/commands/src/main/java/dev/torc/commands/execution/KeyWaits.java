@@ -199,7 +199,8 @@ public final class KeyWaits implements KeyWaiting {
                     execution.wasServed(command.spec, position);
                 }
                 case Outcome.Refused refused -> {
-                    boolean isAnswered = execution.refuse(command, refused.error().text());
+                    boolean isAnswered =
+                            execution.refuse(command, refused.error().text());
                     client.closeAfterReply(isAnswered && refused.last());
                 }
                 case Outcome.Plain.TIME_OVER -> timeOver(command, nowMs);

@@ -30,7 +30,9 @@ public record PassingError(String text, @Nullable NodeAddress elsewhere, boolean
         }
         String text = Memory.toLatin1(address + 1, length - 3);
         // A node may not know the host that it redirects to. The topology does.
-        return kind == ErrorKind.REDIRECT && Redirect.parse(text) instanceof Redirect to && !to.host().isEmpty()
+        return kind == ErrorKind.REDIRECT
+                        && Redirect.parse(text) instanceof Redirect to
+                        && !to.host().isEmpty()
                 ? new PassingError(text, NodeAddress.of(to.host(), to.port()), to.isAsk())
                 : new PassingError(text, null, false);
     }

@@ -233,39 +233,19 @@ public final class AskedNodes implements TopologySource {
     }
 
     private static Placement placement(NodeAddress asked, RespClient client) throws IOException {
+        RespValue reply = SlotMap.ask(client);
+        if (reply == null) {
+            return new OneServer(asked);
+        }
         List<ClusterPlacement.Range> ranges = new ArrayList<>();
-        try {
-            Node node = NodeAccess.node(asked.host(), asked.port(), false);
-            for (SlotMap.Range range : SlotMap.ranges(client.call("CLUSTER", "SLOTS"), node)) {
-                List<NodeAddress> replicas = range.replicas().stream()
-                        .map(AskedNodes::address)
-                        .sorted(Comparator.comparing(NodeAddress::toString)) // each node lists them in its own order
-                        .toList();
-                ranges.add(new ClusterPlacement.Range(range.first(), range.last(), address(range.primary()), replicas));
-            }
-        } catch (ErrorReplyException e) {
-            if (isStandalone(client, e.text())) {
-                return new OneServer(asked);
-            }
-            throw e;
+        for (SlotMap.Range range : SlotMap.ranges(reply, NodeAccess.node(asked.host(), asked.port(), false))) {
+            List<NodeAddress> replicas = range.replicas().stream()
+                    .map(AskedNodes::address)
+                    .sorted(Comparator.comparing(NodeAddress::toString)) // each node lists them in its own order
+                    .toList();
+            ranges.add(new ClusterPlacement.Range(range.first(), range.last(), address(range.primary()), replicas));
         }
         return ClusterPlacement.of(ranges);
-    }
-
-    /** Whether a server that has refused CLUSTER SLOTS is in no cluster. HELLO usually reveals that. */
-    private static boolean isStandalone(RespClient client, String refusal) {
-        if (refusal.contains("cluster support disabled")) {
-            return true;
-        }
-        try {
-            return !(client.call("HELLO", "2").get("mode") instanceof RespValue mode
-                    && mode.text().equals("cluster"));
-        } catch (ErrorReplyException e) {
-            // Other proxies implement neither command, and before Redis 6.2 an ACL can forbid both.
-            return e.text().startsWith("ERR") || e.text().startsWith("NOPERM");
-        } catch (IOException _) {
-            return false; // a server at maxclients disconnects after its error
-        }
     }
 
     private static NodeAddress address(Node node) {

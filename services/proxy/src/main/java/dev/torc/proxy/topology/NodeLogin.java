@@ -53,7 +53,7 @@ public record NodeLogin(
         Socket socket = ClientSockets.connect(node.host(), node.port(), tls, TIMEOUT_MS, TIMEOUT_MS);
         try {
             RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, REPLY_MAX);
-            if (!logsInAsMember(client)) {
+            if (!client.tryToAuthenticate(ClusterSecret.USER, secret)) { // the cluster password may be rotating
                 client.authenticate(user, password);
                 if (actsAsUsers) {
                     client.call("TORC", "AS", user == null ? "default" : user);
@@ -63,15 +63,6 @@ public record NodeLogin(
         } catch (IOException e) {
             socket.close();
             throw e;
-        }
-    }
-
-    private boolean logsInAsMember(RespClient client) throws IOException {
-        try {
-            client.authenticate(ClusterSecret.USER, secret);
-            return secret != null;
-        } catch (ErrorReplyException _) {
-            return false; // the cluster password may be rotating
         }
     }
 }

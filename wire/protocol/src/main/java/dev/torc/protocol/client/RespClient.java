@@ -87,6 +87,16 @@ public final class RespClient implements AutoCloseable {
         }
     }
 
+    /** Sends AUTH unless the password is null. Returns whether the server has accepted it. */
+    public boolean tryToAuthenticate(String user, @Nullable String password) throws IOException {
+        try {
+            authenticate(user, password);
+            return password != null;
+        } catch (ErrorReplyException _) {
+            return false;
+        }
+    }
+
     /** Counts the memory of all further replies there too. */
     public void countRepliesIn(ReplyMemory memory) {
         reader.countIn(memory);
@@ -126,6 +136,13 @@ public final class RespClient implements AutoCloseable {
             out.write(word);
             out.write(LINE_END);
         }
+        owed++;
+    }
+
+    /** Queues a command that {@link #encode} has returned, like {@link #send(String...)}. */
+    public void sendEncoded(byte[] command) throws IOException {
+        checkUsable();
+        out.write(command);
         owed++;
     }
 
