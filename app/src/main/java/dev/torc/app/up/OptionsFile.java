@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,22 +27,8 @@ public final class OptionsFile {
     private static final String OPTION = "--config";
     private static final String VARIABLE = "TORC_CONFIG";
 
-    /** The option by which each command names its cluster. */
-    private static final Map<String, String> TARGETS = Map.of(
-            "up",
-            "--peers",
-            "cluster",
-            "--managers",
-            "console",
-            "--server",
-            "shield",
-            "--server",
-            "compression",
-            "--server",
-            "backup",
-            "--server",
-            "restore",
-            "--server");
+    private static final Set<String> COMMANDS =
+            Set.of("up", "cluster", "console", "shield", "compression", "backup", "restore", "sql");
 
     private OptionsFile() {}
 
@@ -49,10 +36,15 @@ public final class OptionsFile {
     public static String[] complete(CommandLine root, Map<String, String> environment, String... arguments)
             throws IOException {
         List<String> words = new ArrayList<>(List.of(arguments));
-        String target = words.isEmpty() ? null : TARGETS.get(words.getFirst());
-        if (target == null || words.contains("--help")) {
+        if (words.isEmpty() || !COMMANDS.contains(words.getFirst()) || words.contains("--help")) {
             return arguments;
         }
+        // The option by which the command names its cluster.
+        String target = switch (words.getFirst()) {
+            case "up" -> "--peers";
+            case "cluster" -> "--managers";
+            default -> "--server";
+        };
         String named = removeOption(words);
         CommandLine command = root;
         int depth = 0;
