@@ -121,9 +121,9 @@ class BenchCommandTest {
     @ValueSource(strings = {"-c 1 -P 1", "-c 3 --threads 2 -P 8", "-c 2 -P 4 --rate 20000", "-c 1 --value-size 100k"})
     void aRedirectedRequestIsRepeatedAtAPrimaryThatWasUnknown(String shape) throws IOException {
         try (FakeServer old = new FakeServer();
-                FakeServer next = new FakeServer()) {
-            // SET has moved before the keys are loaded, and GET moves on to a third node.
-            try (FakeServer last = new FakeServer()) {
+                FakeServer next = new FakeServer();
+                FakeServer last = new FakeServer()) {
+            // The slots move before the keys are loaded, and again before they are read.
                 old.answer(words -> switch (words.getFirst()) {
                     case "CLUSTER" -> allSlotsAt(old);
                     case "PING" -> null;
@@ -140,7 +140,6 @@ class BenchCommandTest {
                         .isPositive()
                         .isLessThan(300)
                         .isEqualTo(next.seen().size() - 200.0);
-            }
         }
     }
 
