@@ -124,22 +124,22 @@ class BenchCommandTest {
                 FakeServer next = new FakeServer();
                 FakeServer last = new FakeServer()) {
             // The slots move before the keys are loaded, and again before they are read.
-                old.answer(words -> switch (words.getFirst()) {
-                    case "CLUSTER" -> allSlotsAt(old);
-                    case "PING" -> null;
-                    default -> moved(words, next);
-                });
-                next.answer(words -> words.getFirst().equals("GET") ? moved(words, last) : null);
-                CommandRunner run = bench(old, shape + " --cluster --load --keys 200 -n 600 --mix get --json");
-                assertThat(run.exitCode()).as(run.err()).isZero();
-                assertThat(next.entries()).hasSize(200);
-                assertThat(last.seen()).hasSize(600);
-                assertThat(number(run.out(), "count")).isEqualTo(600);
-                assertThat(number(run.out(), "errors")).isZero();
-                assertThat(number(run.out(), "redirects"))
-                        .isPositive()
-                        .isLessThan(300)
-                        .isEqualTo(next.seen().size() - 200.0);
+            old.answer(words -> switch (words.getFirst()) {
+                case "CLUSTER" -> allSlotsAt(old);
+                case "PING" -> null;
+                default -> moved(words, next);
+            });
+            next.answer(words -> words.getFirst().equals("GET") ? moved(words, last) : null);
+            CommandRunner run = bench(old, shape + " --cluster --load --keys 200 -n 600 --mix get --json");
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(next.entries()).hasSize(200);
+            assertThat(last.seen()).hasSize(600);
+            assertThat(number(run.out(), "count")).isEqualTo(600);
+            assertThat(number(run.out(), "errors")).isZero();
+            assertThat(number(run.out(), "redirects"))
+                    .isPositive()
+                    .isLessThan(300)
+                    .isEqualTo(next.seen().size() - 200.0);
         }
     }
 
