@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Follower;
@@ -71,12 +72,15 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     /** The first client creates this znode, so its creation time identifies the ensemble. */
     private static final String FIRST_ZNODE = "/torc";
 
+    private static final int SNAPSHOTS_KEPT = 3;
+    private static final int PURGE_HOURS = 1;
+
     private final int id;
     private final Path directory;
     private final LockedFile lock;
     private final Consumer<String> onFailure;
     private final @Nullable TlsFiles tls;
-    private final OldSnapshots oldSnapshots;
+    private final DatadirCleanupManager purge;
     private volatile Managers managers;
     private volatile Server server;
 
@@ -95,7 +99,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         this.lock = lock;
         this.onFailure = onFailure;
         server = new Server();
-        oldSnapshots = new OldSnapshots(directory.toFile());
+        purge = new DatadirCleanupManager(directory.toFile(), directory.toFile(), SNAPSHOTS_KEPT, PURGE_HOURS);
     }
 
     /**
@@ -119,7 +123,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             ServiceUtils.setSystemExitProcedure(EmbeddedZooKeeper::failAll);
             EmbeddedZooKeeper embedded = new EmbeddedZooKeeper(id, managers, directory, tls, lock, onFailure);
             embedded.server.start();
-            embedded.oldSnapshots.deleteHourly();
+            embedded.purge.start();
             RUNNING.add(embedded);
             return embedded;
         } catch (IOException | RuntimeException e) {
@@ -289,7 +293,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     @Override
     public synchronized void close() {
         RUNNING.remove(this);
-        oldSnapshots.close();
+        purge.shutdown();
         try {
             server.stop();
             lock.close();

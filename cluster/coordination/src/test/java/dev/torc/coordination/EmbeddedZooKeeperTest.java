@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.Large;
 import dev.torc.topology.Coordination.Outcome;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Learner;
 import org.apache.zookeeper.server.quorum.LearnerHandler;
 import org.awaitility.Awaitility;
@@ -81,6 +85,24 @@ class EmbeddedZooKeeperTest {
 
             assertThatThrownBy(() -> new Ensemble(1, directory, null))
                     .hasMessageContainingAll(log + " is damaged", "away and start");
+        }
+    }
+
+    @Test
+    void oldSnapshotsArePurged() throws IOException {
+        File data = Files.createDirectory(directory.resolve("manager-1")).toFile();
+        FileTxnSnapLog files = new FileTxnSnapLog(data, data);
+        DataTree tree = new DataTree();
+        for (long change = 1; change <= 6; change++) {
+            tree.lastProcessedZxid = change;
+            files.save(tree, new ConcurrentHashMap<>(), true);
+        }
+        files.close();
+        try (Ensemble _ = new Ensemble(1, directory, null)) {
+            Awaitility.await("the purge")
+                    .untilAsserted(() -> assertThat(files.getSnapDir().list())
+                            .contains("snapshot.5", "snapshot.6")
+                            .doesNotContain("snapshot.1", "snapshot.2", "snapshot.3"));
         }
     }
 
