@@ -34,11 +34,8 @@ public final class TextFile {
      * @param latin1 a byte a character
      */
     public record Line(String file, int number, String latin1) {
-        /** @throws UnreadableTextException if the line is not UTF-8, or has a NUL byte */
+        /** @throws UnreadableTextException if the line is not UTF-8 */
         public String utf8() throws UnreadableTextException {
-            if (latin1.indexOf('\0') >= 0) {
-                throw problem("a NUL byte (expected: text in one encoding; save the file as UTF-8)");
-            }
             try {
                 return UTF_8.newDecoder()
                         .decode(ByteBuffer.wrap(latin1.getBytes(ISO_8859_1)))
@@ -61,7 +58,7 @@ public final class TextFile {
 
     /**
      * @throws FileSystemException if the file cannot be opened
-     * @throws UnreadableTextException if {@link TextStream} refuses its encoding
+     * @throws UnreadableTextException if its content contradicts its byte order mark
      */
     public static TextFile read(Path file) throws IOException {
         if (Files.isDirectory(file)) {
@@ -74,7 +71,11 @@ public final class TextFile {
 
     /** Reads a stream to its end, and leaves it open. */
     public static TextFile read(String name, InputStream in) throws IOException {
-        return new TextFile(name, new String(TextStream.of(name, in).readAllBytes(), ISO_8859_1));
+        try {
+            return new TextFile(name, new String(TextStream.of(in).readAllBytes(), ISO_8859_1));
+        } catch (CharacterCodingException _) {
+            throw new UnreadableTextException(name, 1, TextStream.DAMAGED);
+        }
     }
 
     /** Returns the text with the line ends that it was saved with, for a program whose digest must not change. */
@@ -85,8 +86,15 @@ public final class TextFile {
     /**
      * Returns the text a byte a character, for formats whose values are bytes. Each line ends with a line feed, the
      * last one too. A carriage return alone ends a line only in a text without line feeds, since a value may have one.
+     *
+     * @throws UnreadableTextException if the text has a NUL byte
      */
-    public String latin1() {
+    public String latin1() throws UnreadableTextException {
+        int nul = bytes.indexOf('\0');
+        if (nul >= 0) {
+            throw new UnreadableTextException(
+                    name, bytes.substring(0, nul + 1).lines().count(), TextStream.NUL);
+        }
         String text = bytes.stripTrailing().indexOf('\n') < 0
                 ? bytes.replace("\r\n", "\n").replace('\r', '\n')
                 : bytes.replace("\r\n", "\n");
@@ -95,7 +103,7 @@ public final class TextFile {
     }
 
     /** Returns the lines of {@link #latin1}. Here each carriage return ends a line. */
-    public List<Line> lines() {
+    public List<Line> lines() throws UnreadableTextException {
         List<Line> lines = new ArrayList<>();
         latin1().lines().forEach(line -> lines.add(new Line(name, lines.size() + 1, line)));
         return lines;
@@ -130,8 +138,13 @@ public final class TextFile {
 
     /** Returns the nonblank lines of a file with one password per line. */
     public static List<String> passwords(Path file) throws IOException {
+        return passwordLines(file).stream().filter(line -> !line.isBlank()).toList();
+    }
+
+    /** Returns all lines of a password file. */
+    public static List<String> passwordLines(Path file) throws IOException {
         try {
-            return read(file).utf8().lines().filter(line -> !line.isBlank()).toList();
+            return read(file).utf8().lines().toList();
         } catch (FileSystemException e) {
             throw new IOException("cannot read the password file " + file, e);
         }

@@ -1,44 +1,49 @@
 package dev.torc.text;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PushbackInputStream;
-import java.util.HexFormat;
+import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.ReaderInputStream;
 
-/** Finds the encoding of a text by its first bytes. */
+/** Reads a text in the encoding that its byte order mark names. */
 public final class TextStream {
-    private static final int START_BYTES = 4;
+    /** Describes the stream's {@link CharacterCodingException} to users. */
+    public static final String DAMAGED =
+            "bytes that contradict the byte order mark (expected: one encoding; save the file as UTF-8)";
+
+    /** Describes a NUL byte to users. Its usual cause is UTF-16 without a byte order mark. */
+    public static final String NUL = "a NUL byte (expected: UTF-8, or UTF-16 with a byte order mark)";
 
     private TextStream() {}
 
     /**
-     * Returns a text without its byte order mark. UTF-16 becomes UTF-8. The bytes of any other text stay as they are,
-     * also those that are not UTF-8, and so do the ends of lines.
-     *
-     * @param name for errors
-     * @throws UnreadableTextException for UTF-32, and for UTF-16 without a mark. The stream throws it where UTF-16 is
-     *     damaged
+     * Returns a text without its byte order mark. UTF-16 and UTF-32 become UTF-8, and the stream throws a
+     * {@link CharacterCodingException} where they are damaged. The bytes of any other text stay as they are, even if
+     * they are not UTF-8, and so do line ends.
      */
-    public static InputStream of(String name, InputStream saved) throws IOException {
-        PushbackInputStream in = new PushbackInputStream(saved, START_BYTES);
-        byte[] start = in.readNBytes(START_BYTES);
-        String hex = HexFormat.of().formatHex(start);
-        if (hex.equals("fffe0000") || hex.equals("0000feff")) {
-            throw new UnreadableTextException(name, 1, "UTF-32 (expected: UTF-8 or UTF-16; save the file as UTF-8)");
+    public static InputStream of(InputStream saved) throws IOException {
+        BOMInputStream in = BOMInputStream.builder()
+                .setInputStream(saved)
+                .setByteOrderMarks(
+                        ByteOrderMark.UTF_8,
+                        ByteOrderMark.UTF_16LE,
+                        ByteOrderMark.UTF_16BE,
+                        ByteOrderMark.UTF_32LE,
+                        ByteOrderMark.UTF_32BE)
+                .get();
+        if (!in.hasBOM() || in.hasBOM(ByteOrderMark.UTF_8)) {
+            return in;
         }
-        if (hex.matches("((?!00)..00){2}|(00(?!00)..){2}")) {
-            throw new UnreadableTextException(
-                    name, 1, "UTF-16 without a byte order mark (expected: one; or save the file as UTF-8)");
-        }
-        if (hex.startsWith("fffe") || hex.startsWith("feff")) {
-            in.unread(start, 2, start.length - 2);
-            return new Utf16Stream(name, in, hex.startsWith("fffe") ? UTF_16LE : UTF_16BE);
-        }
-        int mark = hex.startsWith("efbbbf") ? 3 : 0;
-        in.unread(start, mark, start.length - mark);
-        return in;
+        return ReaderInputStream.builder()
+                .setReader(new InputStreamReader(
+                        in, Charset.forName(in.getBOMCharsetName()).newDecoder()))
+                .setCharset(UTF_8)
+                .get();
     }
 }

@@ -16,7 +16,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFileTest {
@@ -25,7 +24,7 @@ class TextFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
     void eachWayToSaveGivesTheSameText(String encoding) throws IOException {
         String text = "für 李 \uD83D\uDE00\n".repeat(3_000) + "\nlast";
         for (String end : List.of("\n", "\r\n", "\r")) {
@@ -67,25 +66,24 @@ class TextFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-16LE, '', f:1: UTF-16 without",
-        "UTF-16BE, '', f:1: UTF-16 without",
-        "UTF-32LE, \uFEFF, f:1: UTF-32",
-        "UTF-32BE, \uFEFF, f:1: UTF-32",
-        "UTF-32LE, '', f:1: a NUL byte"
-    })
-    void otherEncodingsAreNamed(String encoding, String mark, String message) {
-        assertThatThrownBy(() -> read((mark + "port 1\n").getBytes(Charset.forName(encoding)))
-                        .utf8())
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void aMissingByteOrderMarkIsNamed(String encoding) {
+        assertThatThrownBy(() ->
+                        read("port 1\n".getBytes(Charset.forName(encoding))).latin1())
                 .isInstanceOf(UnreadableTextException.class)
-                .hasMessageStartingWith(message);
+                .hasMessage("f:1: a NUL byte (expected: UTF-8, or UTF-16 with a byte order mark)");
     }
 
     @Test
-    void damagedUtf16IsNamedByItsLine() {
+    void aNulByteIsNamedByItsLine() {
+        assertThatThrownBy(() -> read("a\r\n\n\0b".getBytes(UTF_8)).utf8()).hasMessageStartingWith("f:3: a NUL byte");
+    }
+
+    @Test
+    void damagedUtf16IsRefused() {
         byte[] whole = ("a\n".repeat(10_000) + "b").getBytes(UTF_16);
         assertThatThrownBy(() -> read(Arrays.copyOf(whole, whole.length - 1)))
-                .hasMessageStartingWith("f:10001: half a character");
+                .hasMessageStartingWith("f:1: bytes that contradict the byte order mark");
     }
 
     @Test

@@ -79,8 +79,8 @@ final class TryPrompt {
 
     private void readInput() {
         try {
-            try (BufferedReader in = new BufferedReader(
-                    new InputStreamReader(isTyped ? System.in : TextStream.of("standard input", System.in), UTF_8))) {
+            try (BufferedReader in =
+                    new BufferedReader(new InputStreamReader(isTyped ? System.in : TextStream.of(System.in), UTF_8))) {
                 for (String line = in.readLine(); line != null; line = in.readLine()) {
                     lines.put(line.strip());
                 }

@@ -20,6 +20,7 @@ final class TextReading {
     /** The classes that may read by themselves, and what they read. None of it was saved by a person. */
     static final Map<String, String> ALLOWED = Map.ofEntries(
             entry("dev.torc.text.TextFile", "the reader itself"),
+            entry("dev.torc.text.TextStream", "the reader itself"),
             entry("dev.torc.app.ServerCommand", "hands standard input to TextFile"),
             entry("dev.torc.sql.SqlCommand", "hands standard input to TextFile"),
             entry("dev.torc.app.follow.TryPrompt", "hands standard input to TextStream"),

@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class TraceLines implements AutoCloseable {
         this.fileBytes = fileBytes;
         file = new CountingStream(in);
         try {
-            text = TextStream.of(name, decompressed(new BufferedInputStream(file, BUFFER_BYTES)));
+            text = TextStream.of(decompressed(new BufferedInputStream(file, BUFFER_BYTES)));
         } catch (IOException e) {
             file.close();
             throw damaged(e);
@@ -66,6 +67,9 @@ final class TraceLines implements AutoCloseable {
     }
 
     private IOException damaged(IOException e) {
+        if (e instanceof CharacterCodingException) {
+            return malformed(TextStream.DAMAGED);
+        }
         return e instanceof EOFException || e instanceof ZipException
                 ? malformed("damaged gzip data: " + e.getMessage() + " (expected: a complete file)")
                 : e;
@@ -83,6 +87,9 @@ final class TraceLines implements AutoCloseable {
                 return null;
             }
             String read = new String(line, 0, length, StandardCharsets.ISO_8859_1);
+            if (number == 1 && read.indexOf('\0') >= 0) {
+                throw malformed(TextStream.NUL);
+            }
             if (hasContent(read)) {
                 return read;
             }

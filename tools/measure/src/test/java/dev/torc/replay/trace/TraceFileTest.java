@@ -248,6 +248,13 @@ class TraceFileTest {
         assertThatThrownBy(() -> readAll(path)).hasMessageContaining("zstd -dc");
     }
 
+    @Test
+    void utf16WithoutItsMarkOrCutShortIsRefused() {
+        assertThatThrownBy(() -> readAll(file("a\nb\n".getBytes("UTF-16LE")))).hasMessageContaining("a NUL byte");
+        assertThatThrownBy(() -> readAll(file(new byte[] {-1, -2, 'a', 0, 'b'})))
+                .hasMessageContaining("contradict the byte order mark");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void noEditorChangesTheKeys(String encoding) throws IOException {
