@@ -1,13 +1,26 @@
 package dev.torc.terminal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.HexFormat;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +28,20 @@ import org.jspecify.annotations.Nullable;
  * booleans, lists, maps and other objects. Numbers that JSON cannot represent become null.
  */
 public final class Json {
-    private static final int ONE_LINE = -1;
+    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+            .characterEscapes(new TerminalEscapes())
+            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT) // output that broke off must not look complete
+            .build();
 
-    private static final Pattern ESCAPED = Pattern.compile("[\"\\\\" + VisibleText.STEERING + "]");
+    private static final DefaultIndenter INDENTER = new DefaultIndenter("  ", "\n");
+    private static final DefaultPrettyPrinter LAYOUT = new DefaultPrettyPrinter(Separators.createDefaultInstance()
+                    .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                    .withObjectEmptySeparator("")
+                    .withArrayEmptySeparator(""))
+            .withObjectIndenter(INDENTER)
+            .withArrayIndenter(INDENTER);
 
     private final Map<String, Object> members = new LinkedHashMap<>();
 
@@ -34,93 +58,77 @@ public final class Json {
 
     /** Formats any value on one line. */
     public static String line(Object value) {
-        return text(value, ONE_LINE);
+        return text(value, false);
     }
 
-    /** Formats any value, with a line for each member and each element. */
+    /** Formats any value, with a line for each member and each element. A list of numbers takes one line. */
     public static String indented(Object value) {
-        return text(value, 0);
+        return text(value, true);
     }
 
-    /** Writes any value piece by piece, as {@link #indented} or {@link #line} returns it. */
-    public static void write(Object value, boolean isIndented, Appendable to) throws IOException {
-        write(value, isIndented ? 0 : ONE_LINE, to);
+    /** Streams any value in UTF-8, as {@link #indented} or {@link #line} returns it, and closes the stream. */
+    public static void write(Object value, boolean isIndented, OutputStream to) throws IOException {
+        try (JsonGenerator out = FACTORY.createGenerator(to)) {
+            write(value, isIndented ? out.setPrettyPrinter(LAYOUT.createInstance()) : out);
+        }
     }
 
-    private static String text(Object value, int depth) {
-        StringBuilder to = new StringBuilder();
+    private static String text(Object value, boolean isIndented) {
+        ByteArrayOutputStream to = new ByteArrayOutputStream();
         try {
-            write(value, depth, to);
+            write(value, isIndented, to);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return to.toString();
+        return to.toString(UTF_8);
     }
 
-    private static void write(@Nullable Object value, int depth, Appendable to) throws IOException {
+    private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
         switch (value) {
-            case null -> to.append("null");
-            case Json json -> write(json.members, depth, to);
+            case null -> out.writeNull();
+            case Json json -> write(json.members, out);
             case Map<?, ?> map -> {
-                String before = "{";
+                out.writeStartObject();
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
-                    begin(before, depth, to);
-                    quote(entry.getKey().toString(), to);
-                    to.append(depth == ONE_LINE ? ":" : ": ");
-                    write(entry.getValue(), below(depth), to);
-                    before = ",";
+                    out.writeFieldName(entry.getKey().toString());
+                    write(entry.getValue(), out);
                 }
-                end(map.isEmpty() ? "{}" : "}", map.isEmpty(), depth, to);
+                out.writeEndObject();
             }
             case List<?> list
-            when depth != ONE_LINE && list.stream().allMatch(Number.class::isInstance) ->
-                to.append(list.stream().map(Json::line).toList().toString());
+            when out.getPrettyPrinter() != null && list.stream().allMatch(Number.class::isInstance) ->
+                out.writeRawValue(list.stream().map(Json::line).toList().toString());
             case List<?> list -> {
-                String before = "[";
+                out.writeStartArray();
                 for (Object item : list) {
-                    begin(before, depth, to);
-                    write(item, below(depth), to);
-                    before = ",";
+                    write(item, out);
                 }
-                end(list.isEmpty() ? "[]" : "]", list.isEmpty(), depth, to);
+                out.writeEndArray();
             }
-            case Double number when !Double.isFinite(number) -> to.append("null");
-            case Float number when !Float.isFinite(number) -> to.append("null");
-            case Number number -> to.append(number.toString());
-            case Boolean truth -> to.append(truth.toString());
-            default -> quote(value.toString(), to);
+            case Double number when !Double.isFinite(number) -> out.writeNull();
+            case Float number when !Float.isFinite(number) -> out.writeNull();
+            case Number number -> out.writeNumber(number.toString());
+            case Boolean truth -> out.writeBoolean(truth);
+            default -> out.writeString(value.toString());
         }
     }
 
-    private static int below(int depth) {
-        return depth == ONE_LINE ? ONE_LINE : depth + 1;
-    }
+    /** Escapes what a terminal would obey, in addition to what JSON requires. */
+    private static final class TerminalEscapes extends CharacterEscapes {
+        private final int[] ascii = standardAsciiEscapesForJSON();
 
-    private static void begin(String before, int depth, Appendable to) throws IOException {
-        to.append(before);
-        if (depth != ONE_LINE) {
-            to.append('\n').append("  ".repeat(depth + 1));
+        TerminalEscapes() {
+            Arrays.setAll(ascii, c -> VisibleText.steers(c) ? ESCAPE_STANDARD : ascii[c]);
         }
-    }
 
-    private static void end(String bracket, boolean isEmpty, int depth, Appendable to) throws IOException {
-        if (!isEmpty && depth != ONE_LINE) {
-            to.append('\n').append("  ".repeat(depth));
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            return ascii;
         }
-        to.append(bracket);
-    }
 
-    private static void quote(String text, Appendable to) throws IOException {
-        Matcher found = ESCAPED.matcher(text);
-        int done = 0;
-        for (to.append('"'); found.find(); done = found.end()) {
-            char c = text.charAt(found.start());
-            to.append(text, done, found.start())
-                    .append(
-                            c == '"' || c == '\\'
-                                    ? "\\" + c
-                                    : "\\u" + HexFormat.of().toHexDigits(c));
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int c) {
+            return VisibleText.steers(c) ? new SerializedString("\\u%04x".formatted(c)) : null;
         }
-        to.append(text, done, text.length()).append('"');
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReportTest {
@@ -30,6 +31,27 @@ class ReportTest {
                 .put("o", new Json().put("i", 1));
         assertThat(json.toString())
                 .isEqualTo("{\"text\":\"a\\\"b\\\\c\\u000ad\",\"n\":5,\"x\":0.5,\"nan\":null,\"o\":{\"i\":1}}");
+    }
+
+    @Test
+    void indentedJsonHasALineForEachMemberButOneForAllNumbers() {
+        Json json = new Json()
+                .put("slots", List.of(0, 5))
+                .put("names", List.of("a", new Json().put("up", true)))
+                .put("none", List.of())
+                .put("empty", new Json());
+        assertThat(Json.indented(json)).isEqualTo("""
+                {
+                  "slots": [0, 5],
+                  "names": [
+                    "a",
+                    {
+                      "up": true
+                    }
+                  ],
+                  "none": [],
+                  "empty": {}
+                }""");
     }
 
     @Test

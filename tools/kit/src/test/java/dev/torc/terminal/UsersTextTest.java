@@ -42,6 +42,12 @@ class UsersTextTest {
     }
 
     @Test
+    void jsonEscapesNamesLikeValues() {
+        String text = STEERING + "\177\ud83d \ud83d\ude00";
+        assertThat(new Json().put(text, 1)).hasToString("{" + Json.line(text) + ":1}");
+    }
+
+    @Test
     void jsonHasNoWordForWhatIsNoNumber() {
         assertThat(Json.line(Float.NaN)).isEqualTo("null");
         assertThat(Json.indented(List.of(1, Double.POSITIVE_INFINITY))).isEqualTo("[1, null]");

@@ -5,11 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.sun.net.httpserver.HttpExchange;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -230,10 +227,7 @@ public final class Exchange {
     public void reply(int status, Object data) throws IOException {
         replyHeader("Cache-Control", "no-store");
         replyHeader("Content-Type", JSON);
-        try (Writer out =
-                new BufferedWriter(new OutputStreamWriter(new ReplyStream(http, status, 0), StandardCharsets.UTF_8))) {
-            Json.write(data, !(data instanceof Json), out);
-        }
+        Json.write(data, !(data instanceof Json), new ReplyStream(http, status, 0));
     }
 
     public void reply(int status, String type, byte[] bytes) throws IOException {
