@@ -1,14 +1,13 @@
 package dev.torc.app.up;
 
 import dev.torc.coordination.LinkProbe;
+import dev.torc.nodes.ServerAddress.Host;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -20,8 +19,6 @@ record Peer(String host, int port) implements Comparable<Peer> {
     static final int DEFAULT_PORT = 6379;
     static final int INTERNAL_PORTS = 5;
 
-    private static final Pattern TEXT = Pattern.compile("(?:([\\w.-]{1,253})|\\[([\\da-f:.]{2,45})])(?::(\\d{1,5}))?");
-
     Peer {
         if (port < 1 || port + INTERNAL_PORTS > 65_535) {
             throw new IllegalArgumentException("port " + port + " (expected: 1 to " + (65_535 - INTERNAL_PORTS) + ")");
@@ -29,14 +26,12 @@ record Peer(String host, int port) implements Comparable<Peer> {
     }
 
     static Peer parse(String text, int defaultPort) {
-        Matcher parts = TEXT.matcher(text.strip().toLowerCase(Locale.ROOT));
-        if (!parts.matches()) {
+        Host address = Host.parse(text.strip().toLowerCase(Locale.ROOT), defaultPort);
+        if (address == null) {
             throw new IllegalArgumentException(
                     "peer '" + text + "' (expected: HOST or HOST:PORT, with IPv6 addresses in brackets)");
         }
-        return new Peer(
-                parts.group(parts.group(1) == null ? 2 : 1),
-                parts.group(3) == null ? defaultPort : Integer.parseInt(parts.group(3)));
+        return new Peer(address.name(), address.port());
     }
 
     static Peer of(Node node) {
@@ -69,7 +64,7 @@ record Peer(String host, int port) implements Comparable<Peer> {
     }
 
     String at(int anyPort) {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + anyPort;
+        return new Host(host, anyPort).toString();
     }
 
     boolean isLoopback() {

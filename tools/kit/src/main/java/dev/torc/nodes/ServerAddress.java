@@ -37,12 +37,34 @@ public record ServerAddress(
     private static final Pattern PARTS =
             Pattern.compile("(?s)(?:(?<scheme>[A-Za-z-]+)://)?(?:(?<login>.*)@)?(?<hosts>[^/]*)(?:/(?<path>.*))?");
 
-    private static final Pattern HOST = Pattern.compile("(?:\\[(?<six>[0-9A-Fa-f:][\\w:.%-]{1,99})]"
-            + "|(?<bare>[0-9A-Fa-f]*:[0-9A-Fa-f]*:[\\w:.%-]{0,99}(?=:[0-9]))"
-            + "|(?<name>[A-Za-z0-9][\\w.-]{0,254}))(?::(?<port>[0-9]{1,5}))?");
-
     /** A host's name or IP address, without brackets, and a port. */
     public record Host(String name, int port) {
+        private static final Pattern FORM = Pattern.compile(
+                "(?:\\[(?<six>[0-9A-Fa-f:][\\w:.%-]{1,99})]|(?<name>\\w[\\w.-]{0,254}))(?::(?<port>[0-9]{1,5}))?");
+        private static final Pattern UNBRACKETED = Pattern.compile("^((?:\\p{XDigit}*:){2}.*)(:[0-9]+)$");
+
+        /**
+         * Parses {@code host}, {@code host:port}, {@code [ipv6]} or {@code [ipv6]:port}. Returns null for other text.
+         *
+         * @param defaultPort 0 if the text must have a port
+         */
+        public static @Nullable Host parse(String text, int defaultPort) {
+            Matcher parts = FORM.matcher(text);
+            if (!parts.matches()) {
+                return null;
+            }
+            int port = parts.group("port") == null ? defaultPort : Integer.parseInt(parts.group("port"));
+            String name = parts.group("six") == null
+                    ? parts.group("name")
+                    : parts.group("six").replace("%25", "%");
+            return port < 1 || port > 65_535 ? null : new Host(name, port);
+        }
+
+        /** Like {@link #parse}, but also accepts {@code ipv6:port} without brackets, as nodes announce it. */
+        public static @Nullable Host parseAnnounced(String text, int defaultPort) {
+            return parse(UNBRACKETED.matcher(text).replaceFirst("[$1]$2"), defaultPort);
+        }
+
         @Override
         public String toString() {
             return (name.contains(":") ? "[" + name + "]" : name) + ":" + port;
@@ -79,7 +101,7 @@ public record ServerAddress(
         boolean isGroup = scheme.equals(SENTINEL);
         List<Host> hosts = new ArrayList<>();
         for (String host : parts.group("hosts").split(",", -1)) {
-            Host found = host(host.strip(), isGroup ? SENTINEL_PORT : defaultPort);
+            Host found = Host.parseAnnounced(host.strip(), isGroup ? SENTINEL_PORT : defaultPort);
             if (found == null) { // any part of a malformed URL may be the password
                 throw wrong(text.matches("[^@/]+") ? text : "is not an address", FORMS);
             }
@@ -100,18 +122,6 @@ public record ServerAddress(
                 login.length < 2 ? null : decoded(login[1]),
                 isGroup || path.isEmpty() ? null : Integer.valueOf(path),
                 isGroup ? decoded(path) : null);
-    }
-
-    private static @Nullable Host host(String text, int defaultPort) {
-        Matcher parts = HOST.matcher(text);
-        if (!parts.matches()) {
-            return null;
-        }
-        int port = parts.group("port") == null ? defaultPort : Integer.parseInt(parts.group("port"));
-        String name = parts.group("six") != null
-                ? parts.group("six").replace("%25", "%")
-                : Objects.requireNonNullElse(parts.group("name"), parts.group("bare"));
-        return port < 1 || port > 65_535 ? null : new Host(name, port);
     }
 
     private static @Nullable String decoded(String part) {

@@ -10,6 +10,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerAddressTest {
+    @Test
+    void onlyAnAnnouncedIpv6AddressMayLackItsBrackets() {
+        ServerAddress.Host host = new ServerAddress.Host("2001:db8::1", 7000);
+        assertThat(ServerAddress.Host.parse("[2001:db8::1]", 7000)).isEqualTo(host);
+        assertThat(ServerAddress.Host.parseAnnounced("2001:db8::1:7000", 0)).isEqualTo(host);
+        assertThat(ServerAddress.Host.parse("2001:db8::1:7000", 0)).isNull();
+        assertThat(ServerAddress.Host.parseAnnounced("cache_1", 0)).isNull();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             cache                                    | cache:6379

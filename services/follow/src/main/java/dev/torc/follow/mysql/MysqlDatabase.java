@@ -2,6 +2,7 @@ package dev.torc.follow.mysql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.nodes.ServerAddress.Host;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.UsageException;
 import java.io.IOException;
@@ -17,19 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** The address of a database in MySQL or MariaDB, with its login. Its text has neither password nor parameters. */
 public final class MysqlDatabase {
     private static final int PORT = 3306;
-    private static final int PORT_MAX = 65_535;
     private static final Pattern URL = Pattern.compile("(?<scheme>mysql|mariadb)://"
             + "(?:(?<user>[^:/?]*)(?::(?<password>[^?]*))?@)?(?<hosts>[^/?@]+)/(?<name>[^/?]+)(?:\\?(?<tls>.*))?");
-    private static final Pattern HOST =
-            Pattern.compile("(?:\\[(?<six>[^]]+)]|(?<name>[^:\\[\\]]+))(?::(?<port>\\d{1,5}))?");
-
-    /** One of the address's servers. */
-    record Host(String name, int port) {
-        @Override
-        public String toString() {
-            return (name.contains(":") ? "[" + name + "]" : name) + ":" + port;
-        }
-    }
 
     private final String text;
     private final List<Host> hosts;
@@ -80,15 +70,10 @@ public final class MysqlDatabase {
     }
 
     private static Host host(String text) {
-        Matcher parts = HOST.matcher(text);
-        if (!parts.matches()) {
-            throw wrongAddress();
+        if (Host.parse(text, PORT) instanceof Host host) {
+            return host;
         }
-        int port = parts.group("port") == null ? PORT : Integer.parseInt(parts.group("port"));
-        if (port == 0 || port > PORT_MAX) {
-            throw wrongAddress();
-        }
-        return new Host(Objects.requireNonNullElse(parts.group("six"), parts.group("name")), port);
+        throw wrongAddress();
     }
 
     private static UsageException wrongAddress() {

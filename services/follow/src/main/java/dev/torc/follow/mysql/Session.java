@@ -12,6 +12,7 @@ import com.github.shyiko.mysql.binlog.network.protocol.command.ByteArrayCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.Command;
 import com.github.shyiko.mysql.binlog.network.protocol.command.QueryCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.SSLRequestCommand;
+import dev.torc.nodes.ServerAddress.Host;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -75,13 +76,13 @@ public final class Session implements AutoCloseable {
     /** What a statement has returned. Both lists are empty if it is no query. */
     public record Result(List<Field> fields, List<Values> rows) {}
 
-    private final MysqlDatabase.Host host;
+    private final Host host;
     private final Socket socket;
     private final PacketChannel channel;
     private final InputStream input;
     private final Dialect dialect;
 
-    private Session(MysqlDatabase.Host host, Socket socket, String user, String password, Tls tls) throws IOException {
+    private Session(Host host, Socket socket, String user, String password, Tls tls) throws IOException {
         this.host = host;
         this.socket = socket;
         this.channel = new GuardedChannel(socket);
@@ -107,7 +108,7 @@ public final class Session implements AutoCloseable {
         this.dialect = row("SELECT VERSION()").text(0).contains("MariaDB") ? Dialect.MARIADB : Dialect.MYSQL;
     }
 
-    static Session open(MysqlDatabase.Host host, String user, String password, Tls tls) throws IOException {
+    static Session open(Host host, String user, String password, Tls tls) throws IOException {
         Socket socket = new Socket();
         try {
             socket.connect(new InetSocketAddress(host.name(), host.port()), CONNECT_MS);
@@ -138,7 +139,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    MysqlDatabase.Host host() {
+    Host host() {
         return host;
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.follow.mysql;
 
+import dev.torc.nodes.ServerAddress.Host;
 import dev.torc.terminal.UsageException;
 import dev.torc.text.TextFile;
 import java.io.ByteArrayInputStream;
@@ -73,7 +74,7 @@ record Tls(Mode mode, @Nullable Path authorities) {
     }
 
     /** Wraps a connected socket. The handshake has not begun. */
-    SSLSocket around(Socket socket, MysqlDatabase.Host host) throws IOException {
+    SSLSocket around(Socket socket, Host host) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust(), null);

@@ -1,6 +1,6 @@
 package dev.torc.proxy.topology;
 
-import dev.torc.terminal.Quantity;
+import dev.torc.nodes.ServerAddress.Host;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,13 +51,11 @@ public final class NodeAddress {
      * @throws IllegalArgumentException if the text has another form
      */
     public static NodeAddress parse(String text) {
-        int colon = text.lastIndexOf(':');
-        int port = Quantity.positive(text.substring(colon + 1), 65_535);
-        String host = text.substring(0, Math.max(colon, 0)).replace("[", "").replace("]", "");
-        if (host.isEmpty() || port == 0) {
+        Host address = Host.parseAnnounced(text, 0);
+        if (address == null) {
             throw new IllegalArgumentException("server, '" + text + "' (expected: host:port)");
         }
-        return of(host, port);
+        return of(address.name(), address.port());
     }
 
     /** Returns the address's number, from 0 on. It is never given to another address. */
@@ -101,6 +99,6 @@ public final class NodeAddress {
 
     @Override
     public String toString() {
-        return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
+        return new Host(host, port).toString();
     }
 }
