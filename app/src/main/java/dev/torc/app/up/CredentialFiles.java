@@ -12,24 +12,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the operator's secret and password files, and keeps their {@link RotationHistory}. Not thread-safe.
  *
- * <p>Version 1.1 ignored all lines but the first. A further line therefore becomes a value only if this machine has
- * seen it being added, or another machine accepts it.
+ * <p>A file holds the lines that are in use, or else its first line. Any other line must be a comment, or the one new
+ * value of a rotation. A line that is neither is refused, because machines that read it differently would split the
+ * cluster.
  */
 final class CredentialFiles {
+    private static final Pattern MARKED_COMMENT = Pattern.compile("(?s)\\s*([#;].*)?");
+    private static final Pattern WORD = Pattern.compile("\\s*\\S+\\s*");
+    private static final String HOW_TO_ROTATE =
+            "To rotate, add one new line while the cluster runs: without spaces, and of at least 16 characters for a secret";
+
     private final UpOptions options;
     private final Path historyFile;
-    private final Map<Path, ValueLines> contents = new HashMap<>();
+    private final Map<Path, List<String>> contents = new HashMap<>();
     private final Set<String> retired;
     private RotationHistory history;
 
     /** False on a new, wiped or upgraded machine, until its processes start. */
     private boolean hasHistory;
+
+    /** Why the files are refused. A machine without history hears its peers first, who may explain a line. */
+    private @Nullable String refusal;
 
     CredentialFiles(UpOptions options, UpDirectory directory) throws IOException {
         this.options = options;
@@ -45,29 +54,28 @@ final class CredentialFiles {
     }
 
     /** A pipe can be read only once, and a file may be deleted after the start. */
-    private ValueLines lines(Path file) throws IOException {
-        ValueLines known = contents.get(file);
-        if (known == null || Files.isRegularFile(file)) {
-            known = ValueLines.read(file);
-            contents.put(file, known);
+    private List<String> lines(Path file) throws IOException {
+        List<String> lines = contents.get(file);
+        if (lines == null || Files.isRegularFile(file)) {
+            lines = TextFile.passwordLines(file);
+            contents.put(file, lines);
         }
-        return known;
+        return lines;
     }
 
     /** @throws IOException if a file is unreadable or invalid */
     Keyring read(Collection<Greeting.Holdings> otherMachines) throws IOException {
-        ValueLines secretLines = lines(options.secretFile);
-        ValueLines passwordLines =
-                options.passwordFile == null ? new ValueLines(List.of()) : lines(options.passwordFile);
+        List<String> secretLines = lines(options.secretFile);
+        List<String> passwordLines = options.passwordFile == null ? List.of() : lines(options.passwordFile);
+        refusal = null;
         List<Keyring> others = decode(otherMachines, secretLines, passwordLines);
-        List<String> keys = values(
-                        secretLines,
-                        history.secrets(),
-                        RotationHistory::digestOfSecret,
-                        Secret::isLongEnough,
-                        line -> others.stream()
-                                .anyMatch(other -> other.secrets().accepted().contains(line.strip())))
-                .stream()
+        Predicate<String> isSecret = line -> hasHistory
+                ? history.secrets().accepted().contains(RotationHistory.digestOfSecret(line))
+                : others.stream().anyMatch(other -> other.secrets().accepted().contains(line.strip()));
+        Predicate<String> isPassword = line -> hasHistory
+                ? history.passwords().accepted().contains(RotationHistory.digest(line))
+                : others.stream().anyMatch(other -> other.passwords().accepted().contains(line));
+        List<String> keys = values(options.secretFile, secretLines, isSecret, Secret::isLongEnough).stream()
                 .map(String::strip)
                 .toList();
         for (String key : keys) {
@@ -77,13 +85,10 @@ final class CredentialFiles {
                 history.secrets().reveal(keys, RotationHistory::digestOfSecret).with(keys);
         List<String> passwords = options.passwordFile == null
                 ? secrets.map(key -> new Secret(key).applicationPassword()).accepted()
-                : values(
-                        passwordLines,
-                        history.passwords(),
-                        RotationHistory::digest,
-                        _ -> true,
-                        line -> others.stream()
-                                .anyMatch(other -> other.passwords().accepted().contains(line)));
+                : values(options.passwordFile, passwordLines, isPassword, _ -> true);
+        if (hasHistory) {
+            requireUnambiguous();
+        }
         if (passwords.stream().anyMatch(password -> password.isBlank() || keys.contains(password.strip()))) {
             throw new IOException("the applications' password must be neither empty nor the secret");
         }
@@ -95,35 +100,46 @@ final class CredentialFiles {
 
     /** Returns the machines' keyrings, in which any line of the files is recognized. */
     private static List<Keyring> decode(
-            Collection<Greeting.Holdings> machines, ValueLines secrets, ValueLines passwords) {
-        List<String> keys = secrets.lines().stream()
-                .filter(Secret::isLongEnough)
-                .map(String::strip)
-                .toList();
-        Keyring candidates = new Keyring(new Rotation(keys, ""), new Rotation(passwords.lines(), ""), false);
+            Collection<Greeting.Holdings> machines, List<String> secrets, List<String> passwords) {
+        List<String> keys =
+                secrets.stream().filter(Secret::isLongEnough).map(String::strip).toList();
+        Keyring candidates = new Keyring(new Rotation(keys, ""), new Rotation(passwords, ""), false);
         return keys.isEmpty()
                 ? List.of()
                 : machines.stream().map(candidates::decode).toList();
     }
 
-    private List<String> values(
-            ValueLines file,
-            Rotation known,
-            UnaryOperator<String> digest,
-            Predicate<String> isValid,
-            Predicate<String> isAcceptedElsewhere) {
-        if (!hasHistory) {
-            return file.values(isAcceptedElsewhere, _ -> false).stream()
-                    .limit(2)
-                    .toList();
+    /** Returns the one or two values of a file, and sets {@link #refusal} if it has a stray line. */
+    private List<String> values(Path file, List<String> lines, Predicate<String> isInUse, Predicate<String> isValid) {
+        Set<String> values = new LinkedHashSet<>();
+        lines.stream().filter(isInUse).distinct().limit(2).forEach(values::add);
+        boolean mayRotate = hasHistory && !values.isEmpty();
+        if (values.isEmpty()) {
+            values.add(lines.isEmpty() ? "" : lines.getFirst());
         }
-        return file.values(
-                line -> !line.isBlank() && known.accepted().contains(digest.apply(line)),
-                line -> isValid.test(line) && (!isComment(line) || isAcceptedElsewhere.test(line)));
+        for (String line : lines) {
+            if (values.contains(line)
+                    || MARKED_COMMENT.matcher(line).matches()
+                    || !WORD.matcher(line).matches()) {
+                continue;
+            }
+            if (mayRotate
+                    && values.size() == 1
+                    && isValid.test(line)
+                    && !history.ignored().contains(RotationHistory.digest(line))) {
+                values.add(line);
+            } else {
+                refusal = "line " + (lines.indexOf(line) + 1) + " of " + file
+                        + " is neither in use nor a comment. Delete it, or begin it with '#'. " + HOW_TO_ROTATE;
+            }
+        }
+        return List.copyOf(values);
     }
 
-    private boolean isComment(String line) {
-        return history.comments().contains(RotationHistory.digest(line));
+    private void requireUnambiguous() throws IOException {
+        if (refusal != null) {
+            throw new IOException(refusal);
+        }
     }
 
     /** Makes these the values that the next {@link #read} compares the files with. */
@@ -131,19 +147,8 @@ final class CredentialFiles {
         Rotation secrets = keyring.secrets().map(RotationHistory::digestOfSecret);
         retired.addAll(history.secrets().accepted());
         retired.removeAll(secrets.accepted());
-        List<String> comments = contents.values().stream()
-                .flatMap(file -> ignored(file, keyring))
-                .filter(line -> !hasHistory || isComment(line) || !ValueLines.isWord(line))
-                .map(RotationHistory::digest)
-                .toList();
         history = new RotationHistory(
-                secrets, keyring.passwords().map(RotationHistory::digest), comments, List.copyOf(retired));
-    }
-
-    private static Stream<String> ignored(ValueLines file, Keyring keyring) {
-        return file.uncommented()
-                .filter(line -> !keyring.secrets().accepted().contains(line.strip())
-                        && !keyring.passwords().accepted().contains(line));
+                secrets, keyring.passwords().map(RotationHistory::digest), List.of(), List.copyOf(retired));
     }
 
     /** Logs the lines that an operator may have meant differently. */
@@ -154,15 +159,18 @@ final class CredentialFiles {
                     "Warning: a password in " + options.passwordFile
                             + " begins or ends with whitespace, which clients must send too.");
         }
-        contents.forEach((path, file) -> {
-            List<Integer> numbers = ignored(file, keyring)
-                    .map(line -> file.lines().indexOf(line) + 1)
+        contents.forEach((path, lines) -> {
+            List<Integer> numbers = lines.stream()
+                    .filter(line -> !MARKED_COMMENT.matcher(line).matches()
+                            && !WORD.matcher(line).matches()
+                            && !keyring.secrets().accepted().contains(line.strip())
+                            && !keyring.passwords().accepted().contains(line))
+                    .map(line -> lines.indexOf(line) + 1)
                     .toList();
             if (!numbers.isEmpty()) {
                 notices.once(
                         "ignored " + path,
-                        "Ignoring these lines of " + path + ": " + numbers
-                                + ". To rotate, add one new line while the cluster runs: without spaces, and of at least 16 characters for a secret.");
+                        "Ignoring these lines of " + path + ": " + numbers + ". " + HOW_TO_ROTATE + ".");
             }
         });
     }
@@ -176,7 +184,11 @@ final class CredentialFiles {
         retired.clear();
     }
 
+    /** @throws IOException also if a new machine's files have a line that no peer has explained */
     void store() throws IOException {
+        if (!hasHistory) {
+            requireUnambiguous();
+        }
         history.write(historyFile);
         hasHistory = true;
     }

@@ -13,10 +13,10 @@ import java.util.Optional;
  * What a machine remembers of its secret and password files between starts, as SHA-256 digests. Its file has the line
  * "torc-rotation 1", and then one line per component.
  *
- * @param comments lines that must not become values, even when the line above them is removed
+ * @param ignored lines that 1.2.0 took for comments, and that must not become values; later versions store none
  * @param retired admin passwords that the default user may still have
  */
-record RotationHistory(Rotation secrets, Rotation passwords, List<String> comments, List<String> retired) {
+record RotationHistory(Rotation secrets, Rotation passwords, List<String> ignored, List<String> retired) {
     static final RotationHistory NONE = new RotationHistory(Rotation.NONE, Rotation.NONE, List.of(), List.of());
     private static final String HEADER = "torc-rotation 1";
 
@@ -48,7 +48,7 @@ record RotationHistory(Rotation secrets, Rotation passwords, List<String> commen
                         HEADER,
                         secrets.encode(),
                         passwords.encode(),
-                        String.join(",", comments),
+                        String.join(",", ignored),
                         String.join(",", retired)));
     }
 

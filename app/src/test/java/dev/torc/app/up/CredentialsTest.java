@@ -1,6 +1,7 @@
 package dev.torc.app.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.app.up.GreetingPort.Answer;
 import java.io.IOException;
@@ -152,10 +153,7 @@ class CredentialsTest {
             disturb(random);
             if (!host.equals(order.getLast())) {
                 host.step();
-                // Wiping the only machine that has seen the new line postpones the rotation.
-                assertThat(host.notices.problemCount() > 0)
-                        .isEqualTo(hosts.stream()
-                                .anyMatch(each -> each.credentials.spareSecret().isPresent()));
+                assertThat(host.notices.problemCount()).isPositive();
             }
         }
         settle();
@@ -176,12 +174,25 @@ class CredentialsTest {
         }
     }
 
+    private boolean peersAcceptAllLinesOf(Host host) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(host.passwordFile));
+        for (Host other : hosts.subList(0, 3)) {
+            if (!other.equals(host)) {
+                lines.removeAll(other.accepted());
+            }
+        }
+        return lines.isEmpty();
+    }
+
     private void disturb(Random random) throws IOException {
         for (int event = 0; event < 12; event++) {
             Host host = hosts.get(random.nextInt(hosts.size()));
             if (random.nextInt(6) == 0) {
-                host.directory = random.nextBoolean() ? emptyDirectory() : host.directory;
-                host.restart();
+                if (random.nextBoolean() && peersAcceptAllLinesOf(host)) {
+                    host.wipe();
+                } else {
+                    host.restart();
+                }
                 host.callers.hear("unlisted", hosts.getLast().greeting());
             }
             host.step();
@@ -219,7 +230,7 @@ class CredentialsTest {
 
     @Test
     void commentsNeverBecomePasswords() throws IOException {
-        Host host = new Host("a", OLD + "\r\nprod\r\n#0123456789abcdef0123\r\n", "#old\n\nask the ops team\n#2026\n");
+        Host host = new Host("a", OLD + "\r\n; prod\r\n#0123456789abcdef0123\r\n", "#old\n\nask the ops team\n#2026\n");
         assertThat(host.accepted()).containsExactly("#old");
         assertThat(host.credentials.secrets()).hasSize(1);
 
@@ -233,12 +244,34 @@ class CredentialsTest {
     }
 
     @Test
-    void anUpgradeKeepsIgnoringFurtherLines() throws IOException {
+    void aWordThatTheLastReleaseIgnoredIsRefused() throws IOException {
         Host host = new Host("a", OLD, "old");
-        Files.delete(host.directory.root().resolve("rotation"));
-        host.write(OLD + "\n" + NEW, "old\nproduction");
+        Path file = host.directory.root().resolve("rotation");
+        RotationHistory stored = RotationHistory.read(file).orElseThrow();
+        new RotationHistory(
+                        stored.secrets(), stored.passwords(), List.of(RotationHistory.digest("production")), List.of())
+                .write(file);
+        host.write(OLD, "old\nproduction");
+        assertThatThrownBy(host::restart)
+                .hasMessageStartingWith("line 2 of " + host.passwordFile + " is neither in use nor a comment")
+                .hasMessageNotContaining("production");
+        host.write(OLD, "old\n#production");
         host.restart();
-        host.restart();
+        assertThat(host.accepted()).containsExactly("old");
+    }
+
+    @Test
+    void aThirdValueOrAShortSecretIsReportedAndAPhraseIsLogged() throws IOException {
+        Host host = new Host("a", OLD, "old");
+        host.write(OLD, "old\nnew\nnewer");
+        host.step();
+        assertThat(host.directory.problems()).content().contains("line 3 of " + host.passwordFile);
+        host.write(OLD + "\nprod", "old");
+        host.step();
+        assertThat(host.directory.problems()).content().contains("line 2 of " + host.options.secretFile);
+        host.write(OLD, "old\n# a note\na new phrase");
+        host.step();
+        assertThat(host.log).anyMatch(line -> line.contains(host.passwordFile + ": [3]"));
         assertThat(host.accepted()).containsExactly("old");
         assertThat(host.credentials.secrets()).hasSize(1);
     }
@@ -258,28 +291,25 @@ class CredentialsTest {
     }
 
     @Test
-    void newAndWipedMachinesIgnoreFurtherLinesUnlessAPeerAcceptsThem() throws IOException {
-        String secrets = OLD + "\ngenerated-in-january";
-        Host a = new Host("a", secrets, "old\nproduction");
-        Host b = new Host("b", secrets, "old\nproduction");
-        b.wipe();
-        settle();
+    void newAndWipedMachinesRefuseAFurtherWordUnlessAPeerAcceptsIt() throws IOException {
+        assertThatThrownBy(() -> new Host("c", OLD + "\ngenerated-in-january", "old"))
+                .hasMessageStartingWith("line 2 of ");
+        String secrets = OLD + "\ngenerated in January";
+        Host a = new Host("a", secrets, "old\n#production");
+        Host b = new Host("b", secrets, "old\n#production");
         for (Host host : hosts) {
-            assertThat(host.accepted()).containsExactly("old");
-            assertThat(host.credentials.secrets()).hasSize(1);
-            host.write(secrets + "\n" + NEW, "old\nproduction\nnew");
+            host.write(secrets + "\n" + NEW, "old\n#production\nnew");
         }
-
+        assertThatThrownBy(b::wipe).hasMessageStartingWith("line 3 of ");
+        a.step();
         b.wipe();
-        assertThat(b.accepted()).containsExactly("old");
         settle();
         assertThat(b.uses(NEW, "new")).isTrue();
         a.wipe();
         assertThat(a.accepted()).containsExactly("old", "new");
         assertThat(a.uses(NEW, "new")).isTrue();
-
         for (Host host : hosts) {
-            host.write(NEW, "production\nnew");
+            host.write(NEW, "#production\nnew");
         }
         settle();
         b.wipe();
