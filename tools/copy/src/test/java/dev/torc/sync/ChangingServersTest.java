@@ -71,8 +71,8 @@ class ChangingServersTest {
             return tool.equals("warm") ? warm(from, to) : run(from, to, tool);
         }
         String place = directory.resolve("backups").toString();
-        CommandRunner.run(new BackupCommand(), "--from=127.0.0.1:" + from, "--to", place);
-        return text(CommandRunner.run(new RestoreCommand(), "--from", place, "--to=127.0.0.1:" + to));
+        CommandRunner.run(new BackupCommand(), "--server=127.0.0.1:" + from, "--to", place);
+        return text(CommandRunner.run(new RestoreCommand(), "--from", place, "--server=127.0.0.1:" + to));
     }
 
     @ParameterizedTest
