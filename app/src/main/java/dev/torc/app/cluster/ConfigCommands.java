@@ -64,10 +64,6 @@ final class ConfigCommands extends CommandGroup {
                 client.ask(Stream.concat(Stream.of("TORC", "CONFIG", action, name), Stream.of(value))
                         .toArray());
             } catch (RefusedException e) {
-                if (e.error().startsWith("ERR unknown subcommand")) {
-                    throw new IOException(
-                            node.address() + " runs an older version of Torc. Upgrade all nodes first", e);
-                }
                 if (!e.error().startsWith("PARTIAL ")) {
                     throw e;
                 }

@@ -7,7 +7,6 @@ import dev.torc.nodes.Work;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.settings.ShardLimit;
-import dev.torc.store.FormatLevel;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,20 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one node reports about its settings and memory.
  *
  * @param values the values in force, by name
- * @param clusterWide the cluster's values as the node knows them; null if it is too old for them
+ * @param clusterWide the cluster's values as the node knows them
  * @param capacityBytes 0 unless Torc chooses the node's {@code maxmemory}
  * @param info the sections server, memory and eviction
  */
 record NodeSettings(
         Node node,
         Map<String, String> values,
-        @Nullable Map<String, String> clusterWide,
+        Map<String, String> clusterWide,
         long capacityBytes,
         long usedBytes,
         InfoReply info) {
@@ -40,7 +38,7 @@ record NodeSettings(
     NodeSettings(
             Node node,
             Map<String, String> values,
-            @Nullable Map<String, String> clusterWide,
+            Map<String, String> clusterWide,
             long capacityBytes,
             long usedBytes) {
         this(node, values, clusterWide, capacityBytes, usedBytes, new InfoReply(Map.of()));
@@ -50,14 +48,10 @@ record NodeSettings(
     static NodeSettings read(Node node, NodeAccess access, Collection<String> names) throws IOException {
         try (NodeClient client = access.connect(node, ANSWER_MS)) {
             InfoReply info = client.info("server", "memory", "eviction");
-            Map<String, String> clusterWide = info.number("torc_format_level") < FormatLevel.CLUSTER_SETTINGS
-                    ? null
-                    : pairs(client.call("TORC", "CONFIG", "GET"));
+            Map<String, String> clusterWide = pairs(client.call("TORC", "CONFIG", "GET"));
             List<String> words = new ArrayList<>(List.of("CONFIG", "GET", MAXMEMORY));
             words.addAll(names);
-            if (clusterWide != null) {
-                words.addAll(clusterWide.keySet());
-            }
+            words.addAll(clusterWide.keySet());
             return new NodeSettings(
                     node,
                     pairs(client.ask(words.toArray())),

@@ -72,24 +72,11 @@ final class SettingProblems {
     }
 
     static Map<String, String> clusterWide(List<NodeSettings> nodes) {
-        for (NodeSettings node : nodes) {
-            if (node.clusterWide() instanceof Map<String, String> values) {
-                return values;
-            }
-        }
-        return Map.of();
+        return nodes.isEmpty() ? Map.of() : nodes.getFirst().clusterWide();
     }
 
     private void check(Shard shard, NodeSettings member, long shardBytes) {
         String address = member.node().address();
-        if (member.clusterWide() == null && !clusterWide.isEmpty()) {
-            problems.add(new Problem(
-                    "OLDER_NODE",
-                    shard.id(),
-                    "",
-                    address + " runs an older version of Torc, which ignores the cluster-wide settings.",
-                    "Upgrade it."));
-        }
         if (member.isTooSmall()) {
             findings.add(new Finding(Finding.Kind.SMALL_NODE, address, shard.id(), 0));
             problems.add(new Problem(
@@ -206,7 +193,7 @@ final class SettingProblems {
                 .map(node -> node.info().number("torc_format_level"))
                 .distinct()
                 .count();
-        return levels > 1 || nodes.stream().anyMatch(node -> node.clusterWide() == null)
+        return levels > 1
                 ? "Finish the upgrade, and check again: some nodes run an older version of Torc."
                 : "To use one value on all nodes: " + command(name, wanted);
     }

@@ -7,7 +7,6 @@ import dev.torc.nodes.LoadMeter.Reading;
 import dev.torc.terminal.Quantity;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
-import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Place;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
@@ -74,7 +73,7 @@ final class SizeCommand extends ClusterCommand.Looking {
     @Override
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
         Size size = wanted(report);
-        checkVersions(observer, report, size);
+        checkNumbers(report, size);
         checkReplicas(report, size);
         checkRoom(report, size);
         if (size.shards() > 1) {
@@ -125,14 +124,9 @@ final class SizeCommand extends ClusterCommand.Looking {
     }
 
     /** Refuses a size that this command would wait for in vain. */
-    private void checkVersions(ClusterObserver observer, ClusterReport report, Size size) throws IOException {
+    private void checkNumbers(ClusterReport report, Size size) throws IOException {
         if (isDone(size, report)) {
             return;
-        }
-        NodeFormats formats = observer.formats();
-        if (formats == null || formats.tooOldToChangeShards(report.topology()).isPresent()) {
-            throw new IOException("some managers or nodes run an older version of Torc, so nothing was changed."
-                    + " Upgrade all of them with the size that the cluster has, and change the size afterwards");
         }
         Optional<Node> unnumbered = unnumbered(report, size);
         if (unnumbered.isPresent()) {

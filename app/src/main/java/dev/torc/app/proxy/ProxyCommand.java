@@ -119,6 +119,9 @@ public final class ProxyCommand extends TerminalCommand {
                 UsageException.checking("", () -> options.source(settings));
         backends = UsageException.checking("", options::backends);
         try (ProxyServer proxy = new ProxyServer(Version.current(), settings, source, node)) {
+            if (node == null) {
+                proxy.requireSupportedNodes(settings);
+            }
             started.complete(proxy);
             LOG.info(
                     "The proxy accepts connections on port {}, pid {}",

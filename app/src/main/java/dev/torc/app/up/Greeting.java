@@ -5,8 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What two machines tell each other. On the wire it is one line of words; readers ignore further ones. Version 1.1
- * sends only the first four.
+ * What two machines tell each other. On the wire it is one line of words; readers ignore further ones.
  *
  * @param process a random ID, by which a machine behind NAT recognizes itself
  * @param isServing whether its proxy has been ready and still runs, and no handshake with a peer fails
@@ -20,6 +19,11 @@ record Greeting(
         Holdings holdings,
         boolean isServing,
         boolean seesRivals) {
+    private static final int WORDS = 11;
+
+    /** Thrown for the shorter greeting of a version before 1.2.0. */
+    static final class TooOldException extends IllegalArgumentException {}
+
     /**
      * What a machine has in its files.
      *
@@ -32,25 +36,22 @@ record Greeting(
 
     static Greeting decode(String text) {
         String[] words = text.split(" ", -1);
-        if (words.length < 4) {
-            throw new IllegalArgumentException("incomplete greeting");
+        if (words.length < WORDS) {
+            throw new TooOldException();
         }
-        boolean isOld = words.length < 11;
         return new Greeting(
                 words[0],
                 Long.parseLong(words[1]),
                 PeerList.decode(words[3]),
-                isOld ? Generation.FIRST : Generation.decode(words[4]),
-                isOld
-                        ? new Holdings(ClusterIdentity.NONE, words[2], "", UpDirectory.DEFAULT, 0)
-                        : new Holdings(
-                                ClusterIdentity.decode(words[5]),
-                                words[2],
-                                words[6],
-                                URLDecoder.decode(words[7], StandardCharsets.UTF_8),
-                                Long.parseLong(words[10])),
-                isOld || Boolean.parseBoolean(words[8]),
-                !isOld && Boolean.parseBoolean(words[9]));
+                Generation.decode(words[4]),
+                new Holdings(
+                        ClusterIdentity.decode(words[5]),
+                        words[2],
+                        words[6],
+                        URLDecoder.decode(words[7], StandardCharsets.UTF_8),
+                        Long.parseLong(words[10])),
+                Boolean.parseBoolean(words[8]),
+                Boolean.parseBoolean(words[9]));
     }
 
     String encode() {

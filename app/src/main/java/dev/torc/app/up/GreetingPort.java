@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.protocol.client.FormatQuestion;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -161,6 +162,8 @@ final class GreetingPort implements AutoCloseable {
             sendSigned(socket, secret, "call " + nonces, own);
             Greeting heard = readSigned(socket, secret, "reply " + nonces);
             return new Answer(peer, heard, localHost, heard == null ? Answer.OTHER_SECRET : "");
+        } catch (Greeting.TooOldException _) {
+            return new Answer(peer, null, localHost, "it " + FormatQuestion.TOO_OLD);
         } catch (UnknownHostException _) {
             return Answer.failed(peer, Answer.UNKNOWN_NAME);
         } catch (IOException | IllegalArgumentException e) {

@@ -1,6 +1,5 @@
 package dev.torc.app.up;
 
-import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -24,19 +23,14 @@ record Keyring(Rotation secrets, Rotation passwords, boolean isLoaded) {
     /** Returns a peer's keyring. The values that this one lacks remain marks. */
     Keyring decode(Greeting.Holdings peer) {
         String[] parts = peer.secretMarks().split(";", -1);
-        // Version 1.1 cannot rotate, and sends only the mark of its password.
-        boolean isOld = parts.length < 3;
         String oldest = secrets.accepted().getFirst();
-        Rotation keys = isOld
-                ? Rotation.NONE.with(List.of(oldest))
-                : Rotation.decode(parts[1]).reveal(secrets.accepted(), Keyring::mark);
+        Rotation keys = Rotation.decode(parts[1]).reveal(secrets.accepted(), Keyring::mark);
         String shared = keys.accepted().stream()
                 .filter(secrets.accepted()::contains)
                 .findFirst()
                 .orElse(oldest);
         int at = 2 + Math.max(0, keys.accepted().indexOf(shared));
-        Rotation marks =
-                at < parts.length ? Rotation.decode(parts[at]) : Rotation.NONE.with(List.of(peer.passwordMark()));
+        Rotation marks = Rotation.decode(parts[at]);
         return new Keyring(
                 keys,
                 marks.reveal(passwords.accepted(), password -> mark(shared, password)),

@@ -187,7 +187,7 @@ final class Machine {
             return null;
         }
         membership.join(self, replaced, answers);
-        if (data.isStandalone() && !roll.hasOlderPeer() && !adopt(self)) {
+        if (data.isStandalone() && !adopt(self)) {
             return null;
         }
         return self;

@@ -112,11 +112,6 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
                 < voters.majority();
     }
 
-    /** Whether a peer runs version 1.1, which does not say whether it has data. */
-    boolean hasOlderPeer() {
-        return count(other -> other.holdings().secretMarks().isEmpty()) > 0;
-    }
-
     /** Whether enough peers follow this machine's generation to run its managers together. */
     boolean hasFollowers() {
         return agrees(

@@ -2,6 +2,7 @@ package dev.torc.app.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
@@ -73,13 +74,14 @@ class SettingProblemsTest {
 
     @Test
     void duringAnUpgradeNoRemedyPinsAnOlderDefault() {
-        NodeSettings older = new NodeSettings(A, Map.of("maxmemory", "73400320"), null, 0, 0);
-
-        assertThat(status(older, new NodeSettings(B, Map.of("maxmemory", "422925650"), Map.of(), 0, 0)))
-                .contains("maxmemory differs", "Finish the upgrade")
+        assertThat(status(ofLevel(A, 6, "allkeys-tinylfu"), ofLevel(B, 7, "volatile-cache")))
+                .contains("maxmemory-policy differs", "Finish the upgrade")
                 .doesNotContain("config set");
-        assertThat(status(older, new NodeSettings(B, Map.of(), Map.of("save", "60 1"), 0, 0)))
-                .contains("a:6379 runs an older version");
+    }
+
+    private static NodeSettings ofLevel(Node node, int level, String policy) {
+        InfoReply info = new InfoReply(Map.of("torc_format_level", Integer.toString(level)));
+        return new NodeSettings(node, Map.of("maxmemory-policy", policy), Map.of(), 0, 0, info);
     }
 
     @Test

@@ -103,8 +103,8 @@ class MachineCertificateTest {
                 new InetSocketAddress(HOST, peer.greetingPort()),
                 new Credentials(options, directory),
                 TlsFiles.of(directory.tlsKeys(), oldCa, () -> TlsPolicy.DEFAULT).context())) {
-            port.serve(_ -> Greeting.decode("peer 0 mark " + peer));
-            Greeting own = Greeting.decode("own 0 mark " + peer);
+            port.serve(_ -> greeting("peer", peer));
+            Greeting own = greeting("own", peer);
             RollCall roll = new RollCall(own, List.of(port.call(peer, own)), List.of());
 
             provide("of another ca");
@@ -165,5 +165,10 @@ class MachineCertificateTest {
         new MachineCertificate(options, directory).install(null, NO_PEERS, log::add);
 
         assertThat(directory.tlsKeys()).content().startsWith(next);
+    }
+
+    private static Greeting greeting(String process, Peer peer) {
+        Greeting.Holdings holdings = new Greeting.Holdings(ClusterIdentity.NONE, "mark", "marks", "/d", 0);
+        return new Greeting(process, 0, PeerList.decode(peer.toString()), Generation.FIRST, holdings, true, false);
     }
 }

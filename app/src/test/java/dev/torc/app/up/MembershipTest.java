@@ -180,14 +180,9 @@ class MembershipTest {
     }
 
     @Test
-    void aGreetingOfVersion11Counts() {
-        Answer old = new Answer(peer("b"), Greeting.decode("b 0 mark a:6379,b:6379,c:6379"), "", "");
-        Membership a = machine("a", "old");
-
-        assertThat(a.hearAll(List.of(answer(a), old, withoutC.getLast()), List.of())
-                        .mayStart())
-                .isTrue();
-        assertThat(a.greeting().encode()).startsWith("a 0 mark a:6379,b:6379,c:6379 ");
+    void aGreetingOfVersion11IsRefused() {
+        assertThatThrownBy(() -> Greeting.decode("b 0 mark a:6379,b:6379,c:6379"))
+                .isInstanceOf(Greeting.TooOldException.class);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import dev.torc.protocol.client.FormatQuestion;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.Set;
@@ -55,6 +56,11 @@ final class FilteredVotes extends QuorumCnxManager {
                 super.addToRecvQueue(message);
             }
             case DROP -> {}
+            case TOO_OLD -> {
+                if (reported.add(sender)) {
+                    LOG.warn("Manager {} {}", sender, FormatQuestion.TOO_OLD);
+                }
+            }
             case REFUSE -> refuse(sender, own);
             case OUTVOTED -> {
                 if (!isServing()) {

@@ -9,15 +9,15 @@ import java.util.Map;
  * Keeps separately founded ensembles from voting together. ZooKeeper compares only epochs and transaction numbers, so
  * it would let one history replace the other, or splice the two.
  *
- * <p>Each vote ends with its candidate's ensemble ID, in a trailer that ZooKeeper and older managers ignore. A server
- * drops votes for another ensemble, and answers them with a <em>refusal</em> while its own ensemble is serving. An
- * empty server may vote for anybody. Thread-safe.
+ * <p>Each vote ends with its candidate's ensemble ID, in a trailer that ZooKeeper ignores. A server drops votes for
+ * another ensemble, and answers them with a <em>refusal</em> while its own ensemble is serving. An empty server may
+ * vote for anybody. Thread-safe.
  */
 final class VoteFilter {
     /** The ensemble ID of a server without data. */
     static final long EMPTY = 0;
 
-    /** The ensemble ID of an older manager, which sends none. */
+    /** The ensemble ID that an empty server passes on for a candidate whose own vote it has not seen. */
     private static final long UNKNOWN = -1;
 
     /** Ends the trailer, and includes its version. The configuration text that ends a plain vote has no zero byte. */
@@ -34,6 +34,8 @@ final class VoteFilter {
     enum Verdict {
         DELIVER,
         DROP,
+        /** The vote has no trailer, so its sender is older than 1.2.0. */
+        TOO_OLD,
         /** The sender is looking for a leader of another ensemble. */
         REFUSE,
         /** A majority of the servers is serving one other ensemble. */
@@ -74,7 +76,10 @@ final class VoteFilter {
         if (length < VOTE_BYTES || !isServer(sender)) {
             return Verdict.DROP;
         }
-        long ensemble = vote.getLong(length - Long.BYTES) == MAGIC ? vote.getLong(length - TRAILER_BYTES) : UNKNOWN;
+        if (vote.getLong(length - Long.BYTES) != MAGIC) {
+            return Verdict.TOO_OLD;
+        }
+        long ensemble = vote.getLong(length - TRAILER_BYTES);
         int state = vote.getInt(0);
         if (state == REFUSAL) {
             ensembleByRefuser.put(sender, ensemble);

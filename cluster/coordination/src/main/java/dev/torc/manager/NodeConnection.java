@@ -110,6 +110,18 @@ final class NodeConnection implements AutoCloseable {
         return true;
     }
 
+    /** A node that is older than 1.2.0 counts as one that does not answer, so it gets no new role. */
+    private NodeLink openSupported(Node node) throws IOException {
+        NodeLink open = new NodeLink(node, access);
+        try {
+            open.requireSupported();
+            return open;
+        } catch (IOException e) {
+            open.close();
+            throw e;
+        }
+    }
+
     private static Pulse ask(NodeLink link, Question question) throws IOException {
         String text = new String(question.encode(), StandardCharsets.US_ASCII);
         return Pulse.decode(link.request("TORC", "ASK", text).getBytes(StandardCharsets.US_ASCII));
@@ -136,7 +148,7 @@ final class NodeConnection implements AutoCloseable {
         }
         NodeLink open = link;
         if (open == null) {
-            open = new NodeLink(node, access);
+            open = openSupported(node);
             link = open;
         }
         return open;
@@ -150,7 +162,7 @@ final class NodeConnection implements AutoCloseable {
         Thread.ofVirtual().name("node").start(() -> {
             NodeLink open = null;
             try {
-                open = new NodeLink(node, access);
+                open = openSupported(node);
                 Pulse pulse = ask(open, question);
                 replaceSecond(new Second(wanted, open, pulse.process()));
                 owner.execute(() -> answer.answered(pulse));

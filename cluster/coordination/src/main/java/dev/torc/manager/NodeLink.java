@@ -86,13 +86,18 @@ final class NodeLink implements AutoCloseable {
         }
     }
 
-    /** Whether the node says that it still warms up. Older versions, and those that refuse INFO, say nothing. */
+    /** Whether the node says that it still warms up. One that refuses INFO says nothing. */
     boolean isCold() throws IOException {
         try {
             return client.call("INFO", "server").text().lines().anyMatch("warm:0"::equals);
         } catch (ErrorReplyException e) {
             return false;
         }
+    }
+
+    /** @throws IOException if the node is older than 1.2.0 */
+    void requireSupported() throws IOException {
+        FormatQuestion.requireSupported(client, "it");
     }
 
     int formatLevel() throws IOException {

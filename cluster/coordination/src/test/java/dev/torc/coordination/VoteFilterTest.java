@@ -35,8 +35,12 @@ class VoteFilterTest {
     }
 
     @Test
-    void anOlderManagerMayLead() {
-        assertThat(first.judge(3, vote(ServerState.LEADING, 3), OLD)).isEqualTo(Verdict.DELIVER);
+    void aVoteWithoutATrailerIsRefused() {
+        assertThat(first.judge(3, vote(ServerState.LEADING, 3), OLD)).isEqualTo(Verdict.TOO_OLD);
+    }
+
+    @Test
+    void anEmptyServerMayPassOnACandidateThatItHasNotHeard() {
         assertThat(first.judge(2, second.label(vote(ServerState.FOLLOWING, 3), EMPTY), OLD))
                 .isEqualTo(Verdict.DELIVER);
     }

@@ -61,6 +61,23 @@ class NodeConnectionsTest {
     }
 
     @Test
+    void aNodeOlderThan120IsAskedNothingElse() throws IOException {
+        List<String> asked = new CopyOnWriteArrayList<>();
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, Runnable::run);
+                FakeNode fake = new FakeNode(words -> {
+                    asked.add(words.getLast());
+                    return words.contains("formats") ? "+5\r\n" : reply(words);
+                })) {
+            nodes.ask(node(1, fake.port()), QUESTION, answer);
+            nodes.ask(node(1, fake.port()), QUESTION, answer);
+            Awaitility.await().until(() -> asked.size() == 2);
+
+            assertThat(asked).containsOnly("formats");
+            assertThat(heard).isEmpty();
+        }
+    }
+
+    @Test
     @Timeout(60)
     void onlyTheFirstPollWaitsForASlowStart() throws Exception {
         Executor slow = CompletableFuture.delayedExecutor(2 * NodeLink.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
@@ -173,6 +190,9 @@ class NodeConnectionsTest {
             return words.equals(List.of("AUTH", "secret")) ? "+OK\r\n" : "-WRONGPASS\r\n";
         }
         assertThat(words).startsWith("TORC", "ASK").hasSize(3);
+        if (words.getLast().equals("formats")) {
+            return "+6\r\n";
+        }
         assertThat(Question.decode(words.get(2).getBytes(StandardCharsets.US_ASCII)))
                 .isEqualTo(QUESTION);
         String pulse = new String(PULSE.encode(), StandardCharsets.US_ASCII);

@@ -30,7 +30,7 @@ final class KnownFormats {
         FormatLimit limit = known.oldest(next.nodes().stream().map(Node::id).toList())
                 .map(id -> FormatLimit.NONE.lower(new FormatLimit(known.level(id), "node " + address(id))))
                 .orElse(FormatLimit.NONE);
-        older.nodes(limit, known.lowest());
+        older.limit(limit);
     }
 
     private String address(String id) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param targetEpoch number of the epoch in which the sender leads
  * @param maxRate limit for the copy in bytes per second, or 0 for none
  * @param rest what the sender has of an interrupted copy
- * @param formats format level that the sender and its replicas have, or {@link FollowRequest#NOT_ANNOUNCED}
+ * @param formats format level of the sender; 1.2.0 sends the lowest among itself and its replicas
  */
 public record FetchRequest(
         String move,

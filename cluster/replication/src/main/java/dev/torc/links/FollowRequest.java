@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param position position up to which it has the journal with these epochs
  * @param copy what it has of an interrupted copy
  * @param takeOver whether the sender is the primary, has paused its clients, and asks the receiver to lead
- * @param formats format level of the replica, or {@link #NOT_ANNOUNCED}
+ * @param formats format level of the replica; 0 for levels 1 and 2, which announce none
  */
 public record FollowRequest(
         String process,
@@ -29,14 +29,8 @@ public record FollowRequest(
         Copy copy,
         boolean takeOver,
         int formats) {
-    /**
-     * The version of the request itself. Older primaries refuse any other, so it stays 1. What the link carries depends
-     * on the format level.
-     */
+    /** The version of the request itself. Primaries of 1.2.0 refuse any other, so it stays 1. */
     public static final int VERSION = 1;
-
-    /** The format level in requests of levels 1 and 2, which do not have the field. */
-    public static final int NOT_ANNOUNCED = 0;
 
     /** A longer list of stripes is refused. */
     private static final int STRIPES_MAX = 64;

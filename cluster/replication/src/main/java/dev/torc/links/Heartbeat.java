@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  *  8   8  bytes from here on the link to there
  * 16   8  its wall clock, Unix milliseconds
  * 24   8  its monotonic clock, nanoseconds: the replica sends it back
- *         only in a cluster, from format level 4 on:
+ *         only in a cluster:
  * 32   8  the replica's watermark, in its monotonic time
  * 40   8  epoch of the primary's topology
  * 48   8  number of changes of the cluster's users and functions that the primary knows
  * 56   8  1 if the primary asks for a promise, else 0
- *         only while read leases are in use, from format level 6 on:
+ *         only while read leases are in use:
  * 64   8  nanoseconds from the watermark for which the replica holds a read lease
  * </pre>
  */
@@ -45,10 +45,6 @@ public record Heartbeat(
 
         public Reads(long watermarkNs, long topologyEpoch, long definitions, boolean asksForPromise) {
             this(watermarkNs, topologyEpoch, definitions, asksForPromise, NO_LEASES);
-        }
-
-        public Reads withoutLeases() {
-            return new Reads(watermarkNs, topologyEpoch, definitions, asksForPromise);
         }
     }
 

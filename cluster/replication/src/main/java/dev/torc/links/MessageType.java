@@ -18,9 +18,9 @@ public enum MessageType {
     CHANGES,
     /** The moving slots are frozen from now on. The body has 8 bytes with the number that the receiver must confirm. */
     HOLD,
-    /** {@link CommitPosition}: what every holder of a read lease has. From format level 6 on. */
+    /** {@link CommitPosition}: what every holder of a read lease has. */
     COMMIT,
-    /** Keys that other nodes have read, see {@link dev.torc.store.SharedUses}. From format level 6 on. */
+    /** Keys that other nodes have read, see {@link dev.torc.store.SharedUses}. */
     USES;
 
     private static final MessageType[] ALL = values();

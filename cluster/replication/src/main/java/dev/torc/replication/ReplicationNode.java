@@ -24,6 +24,7 @@ import dev.torc.links.SocketConnector;
 import dev.torc.messaging.channels.MessageLinks;
 import dev.torc.messaging.shards.ShardCommands;
 import dev.torc.persistence.ReplicationJournal;
+import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.replication.primary.ConnectedReplicas;
@@ -80,7 +81,6 @@ public final class ReplicationNode implements ServerReplication {
     private final Acknowledgements gate;
     private final InSyncReplicas inSync;
     private final WaitList postponed = new WaitList();
-    private final ReplicaLevels levels;
     private final ServerRole role;
     private final Failover failover;
     private final ExpectedClients arrivals;
@@ -109,7 +109,6 @@ public final class ReplicationNode implements ServerReplication {
         this.log = torc.persistence().replicationJournal();
         this.thread = new TaskThread("torc-replication", server.log());
         this.gate = new Acknowledgements(server::nanoTime, server::bootTimeMs);
-        this.levels = new ReplicaLevels(connector, server.log());
         long process = server.random().getAsLong() | 1;
         this.connectedReplicas = new ConnectedReplicas(
                 server, log, process, this::wantAcknowledgements, this::progress, this::rememberReplicas);
@@ -372,6 +371,9 @@ public final class ReplicationNode implements ServerReplication {
             server.log().warn("No link for {}: {}", client.connection().remoteAddress(), e.getMessage());
             return "ERR " + e.getMessage();
         }
+        if (request.formats() < FormatQuestion.OLDEST_PEER) {
+            return connectedReplicas.refuseAsTooOld(client, request);
+        }
         if (clusterRole != null && !postponed.await(client, role::isPrimary, PROMOTION_WAIT_MS, server::nanoTime)) {
             return null; // the request will come again
         }
@@ -380,21 +382,16 @@ public final class ReplicationNode implements ServerReplication {
             // server's, and then be promoted.
             return "ERR this node is not the primary now";
         }
-        int level = levels.of(client, request);
-        if (level == ReplicaLevels.POSTPONED) {
-            return null;
-        }
         if (request.takeOver()
                 && !role.isPrimary()) { // otherwise the primary has asked before and did not get the answer
             if (!hasAllOf(request)) {
                 return "ERR this replica does not have everything";
             }
-            connectedReplicas.expect(client, request, level);
             if (!lead(client)) {
                 return null; // the request will come again
             }
         }
-        return connectedReplicas.serve(client, request, level);
+        return connectedReplicas.serve(client, request);
     }
 
     @Override

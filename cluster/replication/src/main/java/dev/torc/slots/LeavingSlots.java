@@ -3,20 +3,16 @@ package dev.torc.slots;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.SlotLinks;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.maintenance.Maintenance;
-import dev.torc.feed.DowngradeCheck;
-import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.JournalClosedException;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FetchRequest;
-import dev.torc.links.FollowRequest;
 import dev.torc.links.LinkException;
 import dev.torc.links.Outbox;
+import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TorcServer;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.util.HashMap;
@@ -64,7 +60,6 @@ public final class LeavingSlots implements SlotLinks {
     private final ServerState server;
     private final ClusterRole role;
     private final FrozenSlots frozen;
-    private final DowngradeCheck obstacles;
     private final Consumer<Runnable> later;
     private final Runnable onStage;
     private final Consumer<String> steps;
@@ -96,7 +91,6 @@ public final class LeavingSlots implements SlotLinks {
         this.torc = torc;
         this.server = torc.state();
         this.role = role;
-        this.obstacles = new DowngradeCheck(server.keyspace());
         this.frozen = frozen;
         this.later = later;
         this.onStage = onStage;
@@ -128,6 +122,9 @@ public final class LeavingSlots implements SlotLinks {
         } catch (LinkException e) {
             return "ERR " + e.getMessage();
         }
+        if (request.formats() < FormatQuestion.OLDEST_PEER) {
+            return "OLDNODE a node of the target shard " + FormatQuestion.TOO_OLD;
+        }
         if (client.replica()) {
             return "ERR this connection is a link already";
         }
@@ -157,13 +154,10 @@ public final class LeavingSlots implements SlotLinks {
     private void send(OutgoingMove move) {
         SlotSet slots = move.request.slots();
         try (move.out;
-                SlotSender sender = new SlotSender(
-                        move, torc.replicationJournal().want(), server.keyspace(), levelOf(move.request), steps)) {
+                SlotSender sender =
+                        new SlotSender(move, torc.replicationJournal().want(), server.keyspace(), steps)) {
             server.log().info("Migrating slots {} to another shard", slots);
-            sender.run(obstacles);
-        } catch (BeyondLevelException e) {
-            server.log()
-                    .warn("Slots {} are waiting for their target shard: {}. Upgrade its nodes", slots, e.getMessage());
+            sender.run();
         } catch (IOException | JournalClosedException e) {
             server.log().info("The migration of slots {} stopped: {}", slots, e.getMessage());
         } catch (PositionGoneException e) {
@@ -173,18 +167,6 @@ public final class LeavingSlots implements SlotLinks {
         } finally {
             forget(move);
         }
-    }
-
-    /**
-     * Returns the format level of a link. A target that announces none has level 1 or 2, and it has level 2 if the
-     * managers have found that to be the lowest in the cluster.
-     */
-    private int levelOf(FetchRequest request) {
-        if (request.formats() != FollowRequest.NOT_ANNOUNCED) {
-            return Math.min(request.formats(), FormatLevel.CURRENT);
-        }
-        boolean hasStreams = OlderServers.of(server).levelOfAllNodes() == FormatLevel.STREAMS;
-        return hasStreams ? FormatLevel.STREAMS : FormatLevel.FIRST;
     }
 
     private void forget(OutgoingMove move) {

@@ -4,17 +4,13 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.feature.blocking.Leases;
-import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.events.KeyWatch;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.links.Connector;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.hashing.SlotSet;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,12 +44,6 @@ public final class MovingSlots implements AutoCloseable {
      * @param maxRate limit for the copy in bytes per second, or 0 for none
      */
     public record Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate) {}
-
-    /**
-     * Pattern invalidations of this age and younger are passed on to earlier versions after slots have left. A move
-     * always ends sooner after its slots were frozen.
-     */
-    private static final long PATTERNS_MS = 30_000;
 
     private final TorcServer torc;
     private final ServerState server;
@@ -117,26 +107,6 @@ public final class MovingSlots implements AutoCloseable {
     }
 
     /**
-     * Sends recent patterns to all shards if the slots' next owner may be too old to take {@link SourcePatterns} over.
-     */
-    private void passPatternsOn() {
-        if (OlderServers.of(server).limit().level() >= FormatLevel.ANNOUNCED) {
-            return;
-        }
-        for (PatternInvalidations.Pattern pattern :
-                PatternInvalidations.of(server).since(server.wallMs() - PATTERNS_MS)) {
-            server.replication()
-                    .allShards()
-                    .run(
-                            pattern.db(),
-                            List.of(
-                                    "INVALIDATE".getBytes(StandardCharsets.US_ASCII),
-                                    "MATCH".getBytes(StandardCharsets.US_ASCII),
-                                    pattern.text()));
-        }
-    }
-
-    /**
      * Sets the slots that this shard has, and those that it must fetch, while this server leads it. Keys of all other
      * slots are deleted in the background.
      */
@@ -152,7 +122,6 @@ public final class MovingSlots implements AutoCloseable {
             control.submit(() -> {
                 KeyWatch.of(server).forget(server.keyspace().whole().hashSlots(lost));
                 Leases.of(server).forget(server.keyspace(), lost);
-                passPatternsOn();
             });
         }
         steps.accept("slots-known");

@@ -1,7 +1,6 @@
 package dev.torc.slots;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.feed.RangeTarget;
@@ -23,6 +22,7 @@ import dev.torc.server.TorcServer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Compression;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
@@ -177,9 +177,14 @@ final class SlotFetch implements Runnable {
             if (stopped) {
                 return;
             }
-            int level = OlderServers.of(server).limitOfReplicas().level();
             FetchRequest request = new FetchRequest(
-                    what.move(), what.slots(), what.sourceEpoch(), targetEpoch, what.maxRate(), rest(), level);
+                    what.move(),
+                    what.slots(),
+                    what.sourceEpoch(),
+                    targetEpoch,
+                    what.maxRate(),
+                    rest(),
+                    FormatLevel.CURRENT);
             OutputStream out = open.getOutputStream();
             try (Inbox messages = Login.link(open, server, "FETCH", request.arguments())) {
                 while (!stopped) {

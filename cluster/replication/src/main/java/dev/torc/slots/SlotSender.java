@@ -1,10 +1,8 @@
 package dev.torc.slots;
 
-import dev.torc.feed.DowngradeCheck;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
 import dev.torc.feed.RangeSource;
-import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
@@ -43,7 +41,6 @@ final class SlotSender implements AutoCloseable {
     private final Journal journal;
     private final EpochTable epochs;
     private final SlotSet slots;
-    private final Downgrade downgrade;
     private final Outbox out;
     private final Buffer changes;
     private final Buffer body;
@@ -57,8 +54,7 @@ final class SlotSender implements AutoCloseable {
     private long asOfNs;
     private long reportedNs;
 
-    SlotSender(OutgoingMove move, Journal journal, Keyspace keyspace, int formatLevel, Consumer<String> steps) {
-        this.downgrade = new Downgrade(formatLevel);
+    SlotSender(OutgoingMove move, Journal journal, Keyspace keyspace, Consumer<String> steps) {
         this.move = move;
         this.steps = steps;
         this.keyspace = keyspace;
@@ -70,15 +66,13 @@ final class SlotSender implements AutoCloseable {
         this.body = new Buffer(keyspace.pages());
     }
 
-    void run(DowngradeCheck obstacles) throws IOException, PositionGoneException {
+    void run() throws IOException, PositionGoneException {
         Rest rest = move.request.rest();
-        // An older target copies anew, because the journal may have changes that it cannot hold, of keys that are gone.
-        boolean resumes = rest != null && !downgrade.isNeeded() && Feed.canBeginAt(journal, rest.position());
+        boolean resumes = rest != null && Feed.canBeginAt(journal, rest.position());
         SlotSet walked = keyspace.whole().hashSlots(slots);
         List<HashRange> ranges = rest != null && resumes ? HashRange.after(rest.hash(), walked) : HashRange.of(walked);
         long keys = count(ranges);
         try (Feed feed = new Feed(journal, rest != null && resumes ? rest.position() : journal.endIfOpen())) {
-            obstacles.requireNone(downgrade, ranges, out, "a node of the next shard");
             position = feed.position();
             toldPosition = position;
             changes.extend(Changes.HEADER);
@@ -130,7 +124,6 @@ final class SlotSender implements AutoCloseable {
                 sendChanges(); // this also sends the slice's position, from which the copy may have to continue
             }
             long bytes = slice.length();
-            downgrade.effects(slice.address() + RangeSource.HEADER, bytes - RangeSource.HEADER);
             send(MessageType.SLICE, slice);
             steps.accept("source-slice");
             move.sentKeys = keys;
@@ -153,7 +146,6 @@ final class SlotSender implements AutoCloseable {
     }
 
     private void sendChanges() throws IOException {
-        downgrade.effects(changes.address() + Changes.HEADER, changes.length() - Changes.HEADER);
         new Changes(position, asOfNs).write(changes);
         send(MessageType.CHANGES, changes);
         changes.extend(Changes.HEADER);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** If the other end of a link sends garbage, a server keeps its data, logs the reason and closes the link. */
 class BadLinksTest {
-    private static final String FOLLOW = "torc follow version 1 process x port 1 priority 1 position 0 formats 3\r\n";
+    private static final String FOLLOW = "torc follow version 1 process x port 1 priority 1 position 0 formats 6\r\n";
 
     @TempDir
     Path directory;
@@ -96,6 +96,8 @@ class BadLinksTest {
         try (Node primary = new Node(directory, "primary");
                 TestClient client = primary.connect()) {
             assertThat(client.ask("torc follow version 2")).isEqualTo("-ERR replication protocol 2 (expected: 1)");
+            assertThat(client.ask(FOLLOW.strip().replace("formats 6", "formats 5")))
+                    .startsWith("-OLDNODE replica 127.0.0.1:1 runs a version of Torc older than 1.2.0");
             assertThat(client.ask("psync ? -1")).startsWith("-ERR Redis cannot follow Torc");
             assertThat(client.ask("ping")).isEqualTo("+PONG");
         }
@@ -172,6 +174,9 @@ class BadLinksTest {
             for (int c = 0; c >= 0 && request.indexOf("FOLLOW") < 0 && request.indexOf("MESSAGES") < 0; ) {
                 c = next.getInputStream().read();
                 request.append((char) c);
+                if (request.toString().endsWith("formats\r\n")) {
+                    next.getOutputStream().write("+6\r\n".getBytes(StandardCharsets.US_ASCII));
+                }
             }
             if (request.indexOf("FOLLOW") >= 0) {
                 return next;

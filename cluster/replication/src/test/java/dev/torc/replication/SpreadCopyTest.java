@@ -3,9 +3,6 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.links.Inbox;
-import dev.torc.links.MessageType;
-import dev.torc.memory.Memory;
 import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
@@ -78,21 +75,6 @@ class SpreadCopyTest {
     private static void appendToSome(Node primary, Random random) throws IOException {
         for (int i = 0; i < 50; i++) {
             assertThat(primary.ask("append key:" + random.nextInt(KEYS) + " +")).startsWith(":10");
-        }
-    }
-
-    @Test
-    void anOlderReplicaGetsAscendingHashes() throws IOException {
-        try (Node primary = new Node(directory, "primary");
-                OlderReplica older = new OlderReplica(primary, 3)) {
-            fill(primary);
-            assertThat(older.follow("formats", "3")).isEmpty();
-            for (long last = 0; last != -1; ) {
-                Inbox slice = older.readUntil(MessageType.SLICE);
-                assertThat(Long.compareUnsigned(Memory.getLong(slice.body()), last))
-                        .isPositive();
-                last = Memory.getLong(slice.body());
-            }
         }
     }
 }

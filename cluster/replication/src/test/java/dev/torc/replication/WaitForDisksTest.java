@@ -3,7 +3,6 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.links.MessageType;
 import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
@@ -138,20 +137,6 @@ class WaitForDisksTest {
             replica.stop();
             replica.start();
             assertThat(replica.ask("get a")).isEqualTo("1");
-        }
-    }
-
-    @Test
-    void anOlderReplicaIsNotAskedAndDoesNotCount() throws IOException {
-        Node primary = node();
-        try (OlderReplica older = new OlderReplica(primary, 2);
-                TestClient client = primary.connect()) {
-            older.follow();
-            assertThat(older.readUntil(MessageType.HEARTBEAT).asksForDisk()).isFalse();
-
-            assertThat(counts(client, "waitaof 0 1 20")).isEqualTo(":0:0");
-            client.send("wait 1 20\r\n");
-            assertThat(older.readUntil(MessageType.HEARTBEAT).asksForDisk()).isFalse();
         }
     }
 

@@ -3,15 +3,11 @@ package dev.torc.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.links.MessageType;
-import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A primary has whole databases, and its replica does not have them yet. */
 class WholeDatabasesReplicaTest {
@@ -19,23 +15,6 @@ class WholeDatabasesReplicaTest {
 
     @TempDir
     Path directory;
-
-    @ParameterizedTest
-    @ValueSource(ints = {FormatLevel.FIRST, FormatLevel.STREAMS})
-    void anOlderReplicaKeepsTheDatabasesEmpty(int level) throws IOException {
-        try (Node primary = new Node(directory, "primary", WHOLE);
-                OlderReplica replica = new OlderReplica(primary, level)) {
-            assertThat(replica.follow()).isEmpty();
-            replica.readUntil(MessageType.COPIED);
-
-            assertThat(primary.ask("set a 1")).isEqualTo("+OK");
-            primary.ask("select 16");
-            assertThat(primary.ask("rpush jobs 1")).startsWith("-OLDNODE").contains("a key of a whole database");
-            assertThat(primary.ask("eval \"return redis.call('set', 'a', 1)\" 0"))
-                    .contains("OLDNODE");
-            assertThat(primary.ask("del jobs")).isEqualTo(":0");
-        }
-    }
 
     @Test
     void aReplicaWithoutTheLineFollowsFlushAllAndRefusesTheFirstKey() throws IOException {

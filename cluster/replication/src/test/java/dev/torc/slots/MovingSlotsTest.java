@@ -315,7 +315,7 @@ class MovingSlotsTest {
         try (TwoShards shards = new TwoShards(directory);
                 RespConnection target = new RespConnection("127.0.0.1", shards.port(0))) {
             ask(shards, 0, "setrange bar 9999 x"); // at this rate, the source then waits for hours
-            target.send("torc fetch version 1 slots 5061 epoch 5 target-epoch 6 max-rate 1 move slow\r\n");
+            target.send("torc fetch version 1 formats 6 slots 5061 epoch 5 target-epoch 6 max-rate 1 move slow\r\n");
 
             assertThat(target.input().readNBytes(10_500)).hasSize(10_500);
         }
@@ -337,7 +337,7 @@ class MovingSlotsTest {
 
     @Test
     void aConnectionServesOnlyOneMove() throws Exception {
-        String fetch = "torc fetch version 1 slots 1 epoch 5 target-epoch 6 max-rate 0 move ";
+        String fetch = "torc fetch version 1 formats 6 slots 1 epoch 5 target-epoch 6 max-rate 0 move ";
         try (TwoShards shards = new TwoShards(directory)) {
             try (TestClient client = shards.connect(0)) {
                 client.send(fetch + "twice-1\r\n" + fetch + "twice-2\r\n");
@@ -348,17 +348,15 @@ class MovingSlotsTest {
         }
     }
 
-    /** Without managers nothing is known of a target that announces no level, so it counts as level 1. */
     @Test
-    void slotsWithAStreamStayUntilTheirTargetCanHoldIt() throws Exception {
-        String fetch = "torc fetch version 1 epoch 5 target-epoch 6 max-rate 0 move old slots ";
+    void aTargetOlderThan120IsRefused() throws Exception {
+        String fetch = "torc fetch version 1 epoch 5 target-epoch 6 max-rate 0 move old slots 5061";
         try (TwoShards shards = new TwoShards(directory)) {
-            assertThat(ask(shards, 0, "xadd bar 1-1 f v")).isEqualTo("1-1");
-
-            assertThat(ask(shards, 0, fetch + "5061")).startsWith("-OLDNODE").contains("cannot hold a stream");
-            assertThat(ask(shards, 0, fetch + "5061 formats 1")).startsWith("-OLDNODE");
-            assertThat(firstByte(shards, fetch + "5061 formats 2")).isEqualTo(START);
-            assertThat(firstByte(shards, fetch + "5062 formats 1")).isEqualTo(START);
+            assertThat(ask(shards, 0, fetch)).startsWith("-OLDNODE");
+            assertThat(ask(shards, 0, fetch + " formats 5"))
+                    .startsWith("-OLDNODE")
+                    .contains("stop all machines");
+            assertThat(firstByte(shards, fetch + " formats 6")).isEqualTo(START);
         }
     }
 

@@ -26,8 +26,6 @@ public record NodeFormats(int highest, Map<String, Integer> lower) {
     public static final NodeFormats NONE = new NodeFormats(UNKNOWN, Map.of());
 
     private static final String KIND = "torc-formats";
-    private static final int CHANGES_SHARDS = 3;
-    private static final int APPOINTS = 3;
     private static final int LEVEL_MAX = 9_999;
     private static final int MAX_BYTES = 1_000_000;
 
@@ -63,19 +61,6 @@ public record NodeFormats(int highest, Map<String, Integer> lower) {
         return Stream.concat(lower.keySet().stream(), nodes.stream())
                 .filter(node -> level(node) != UNKNOWN)
                 .min(Comparator.comparingInt(this::level).thenComparing(Comparator.naturalOrder()));
-    }
-
-    /**
-     * Returns a node that is known to be too old to go from one shard straight to another. It would keep its role if it
-     * missed the topology in which it is a spare.
-     */
-    public Optional<String> tooOldToChangeShards(Topology topology) {
-        return oldest(topology.nodes().stream().map(Node::id).toList()).filter(node -> level(node) < CHANGES_SHARDS);
-    }
-
-    /** Returns whether a node is known to understand {@link Question.Appoint}. */
-    public boolean canAppoint(String node) {
-        return level(node) >= APPOINTS;
     }
 
     /** Writes {@code torc-formats 1} and the highest level, followed by a line for each node below it. */

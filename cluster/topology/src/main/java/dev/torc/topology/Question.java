@@ -15,7 +15,7 @@ public sealed interface Question {
 
     /**
      * Asks a primary to commit its successor's lease itself, as soon as the successor has everything. Writes then wait
-     * for no manager. Nodes below format level 3 do not know this question.
+     * for no manager.
      *
      * @param requestVersion version of the operator's request, which the same commit deletes; -1 if there is none
      */

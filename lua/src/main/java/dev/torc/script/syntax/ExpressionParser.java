@@ -8,9 +8,7 @@ import dev.torc.script.syntax.Expression.MethodCall;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Parses expressions. {@link Parser} adds statements. */
 abstract class ExpressionParser {
@@ -23,8 +21,6 @@ abstract class ExpressionParser {
     private static final int MAX_HEIGHT = 1_000;
 
     final Lexer lexer;
-    /** The names of the global variables that were read so far. */
-    final Set<String> globals = new HashSet<>();
 
     Scope scope;
     private int levels;
@@ -186,7 +182,6 @@ abstract class ExpressionParser {
         if (variable != null) {
             return new Expression.Local(variable);
         }
-        globals.add(name.toString());
         return new Expression.Global(name, lexer.lastLine);
     }
 

@@ -1,7 +1,6 @@
 package dev.torc.script.syntax;
 
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *     of the arguments, which Lua 5.0 had instead
  * @param slots how many variables it has at the same time at most
  * @param depth how far its expressions and blocks lie within each other
- * @param globals for the whole script, the global variables that its text names; empty for its functions
  */
 public record FunctionBody(
         int id,
@@ -25,5 +23,4 @@ public record FunctionBody(
         Statement.Block block,
         List<Variable> upvalues,
         int slots,
-        int depth,
-        Set<String> globals) {}
+        int depth) {}

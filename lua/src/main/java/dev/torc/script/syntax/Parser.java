@@ -6,7 +6,6 @@ import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a script to a tree. Errors have Lua's texts. */
@@ -40,7 +39,7 @@ public final class Parser extends ExpressionParser {
         if (lexer.kind != Token.EOF) {
             throw expected(Token.EOF);
         }
-        return new FunctionBody(0, 0, List.of(), true, null, block, List.of(), scope.slots(), scope.depth, globals);
+        return new FunctionBody(0, 0, List.of(), true, null, block, List.of(), scope.slots(), scope.depth);
     }
 
     @Override
@@ -80,8 +79,7 @@ public final class Parser extends ExpressionParser {
                 block,
                 inner.upvalues(),
                 inner.slots(),
-                inner.depth,
-                Set.of());
+                inner.depth);
     }
 
     private List<Variable> declareAll(List<LuaString> names) {

@@ -44,7 +44,6 @@ final class SettingsPage {
             |---|---|
             | **at start** settings, `appendonly`, addresses, ports, paths, TLS and secrets | set them on each node |
             | `shield`, `cluster-node-timeout` | `torc shield`, `torc cluster node-timeout` |
-            | any, while a node is below [format level 6](format/versions.md) | finish the upgrade |
 
             `CONFIG SET` on a node changes only that node, until it restarts or the cluster-wide value is set again.
             `torc cluster status` reports settings that differ within a shard, with a remedy; `--json` lists them in

@@ -13,6 +13,7 @@ import dev.torc.proxy.topology.AskedUsers;
 import dev.torc.proxy.topology.IsolationWatch;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
+import dev.torc.proxy.topology.NodeVersions;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.server.KeylessProcess;
@@ -395,6 +396,11 @@ public final class ProxyServer implements AutoCloseable {
         if (placement.hasUsers() && !placement.shards().isEmpty()) {
             login.tryAt(placement.shards().getFirst().primary());
         }
+    }
+
+    /** Throws if the server or cluster behind the proxy is a Torc older than 1.2.0. */
+    public void requireSupportedNodes(ProxySettings settings) throws IOException {
+        NodeVersions.requireSupported(state.placement(), login(settings));
     }
 
     /** Returns the port for plain connections, or 0 if there is none. */

@@ -3,6 +3,7 @@ package dev.torc.relay;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -23,9 +24,10 @@ record Home(Cluster cluster) {
         return cluster.access().link(node, ANSWER_MS);
     }
 
-    /** @throws IOException if the cluster is not reached, or is in another region */
+    /** @throws IOException if the cluster is not reached, is older than 1.2.0, or is in another region */
     void checkRegion(String region) throws IOException {
         try (NodeClient client = connect(cluster.now().primaries().getFirst())) {
+            FormatQuestion.requireSupported(client.attempt("TORC", "ASK", "formats"), client.address());
             RespValue found = client.call("REGION", "INFO").get("region");
             String name = found == null ? "" : found.text();
             if (!name.equals(region)) {

@@ -3,7 +3,6 @@ package dev.torc.snapshot;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.journal.Downgrade;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.peers.Large;
@@ -43,17 +42,6 @@ class EveryTypeTest {
         assertThat(ValueType.named(type.name())).isEqualTo(type.plain());
     }
 
-    @ParameterizedTest
-    @EnumSource(Kind.class)
-    void onlyServersOfItsLevelGetIt(Kind kind) {
-        CollectionType type = CollectionType.of(kind);
-        Downgrade below = new Downgrade(type.formatLevel() - 1);
-
-        assertThat(below.isNeeded()).isTrue();
-        assertThat(below.obstacle(0, type.number())).isEqualTo(type.description());
-        assertThat(new Downgrade(type.formatLevel()).obstacle(0, type.number())).isNull();
-    }
-
     @Large
     @ParameterizedTest
     @EnumSource(Kind.class)
@@ -86,15 +74,11 @@ class EveryTypeTest {
 
     @ParameterizedTest
     @MethodSource("opaqueTypes")
-    void anOpaqueTypeIsFoundByNumberAndNamesAndNoOlderServerGetsIt(OpaqueType type) {
+    void anOpaqueTypeIsFoundByNumberAndNames(OpaqueType type) {
         assertThat(ValueType.of(type.number())).isEqualTo(type);
         assertThat(ValueType.named(type.name())).isEqualTo(type);
         assertThat(OpaqueTypes.ofModule(type.moduleName())).isEqualTo(type);
         assertThat(type.moduleName()).matches("[\\w-]{9}");
-        assertThat(new Downgrade(type.formatLevel() - 1).isNeeded()).isTrue();
-        assertThat(new Downgrade(type.formatLevel() - 1).obstacle(0, type.number()))
-                .isEqualTo(type.description());
-        assertThat(new Downgrade(type.formatLevel()).obstacle(0, type.number())).isNull();
     }
 
     @ParameterizedTest

@@ -21,9 +21,6 @@ final class CompressionQueue {
     /** Compressing a value that a snapshot has yet to save keeps both forms in memory, up to this many bytes in all. */
     private static final long MAX_SNAPSHOT_BYTES = 16 << 20;
 
-    /** The longest string that servers below {@link FormatLevel#COMPRESSED_COLLECTIONS} compress. */
-    private static final int OLDER_MAX_LENGTH = (256 << 10) - 1;
-
     private final Compression compression;
     private final Partition partition;
     private final HotValues hot;
@@ -47,12 +44,6 @@ final class CompressionQueue {
 
     /** Whether values were passed over, and need a scan once the reason is gone. */
     private boolean hasSkipped;
-
-    /** Whether values were left plain for an older server. */
-    private boolean awaitsUpgrade;
-
-    /** Whether values that an older server cannot compress were compressed before, and may fit only in that form. */
-    private boolean ignoresOlderServers;
 
     /** The snapshot for which a value was last passed over. Scans pause while it holds too much memory. */
     private @Nullable Cut awaited;
@@ -95,10 +86,6 @@ final class CompressionQueue {
 
     /** Takes a compressed record that is about to become plain. It is known to shrink, so it is never skipped. */
     void inflated(long hash, long record) {
-        if (!allServersCompress(record)) {
-            ignoresOlderServers = true;
-            requestScan();
-        }
         if (isHot(hash)) {
             compression.hasInflatedHot = true;
             return;
@@ -160,21 +147,7 @@ final class CompressionQueue {
 
     boolean isPlainCandidate(long record) {
         return !Record.isCompressed(record)
-                && compression.takesLength(partition.compressed().compressibleLength(record))
-                && allServersCompress(record);
-    }
-
-    /** An older server would need more memory for a value that it cannot compress, and evict after a failover. */
-    private boolean allServersCompress(long record) {
-        boolean isAllowed = !hasOlderServers()
-                || ignoresOlderServers
-                || Record.type(record) == Record.STRING && Record.stringLength(record) <= OLDER_MAX_LENGTH;
-        awaitsUpgrade |= !isAllowed;
-        return isAllowed;
-    }
-
-    private boolean hasOlderServers() {
-        return compression.keyspace.formatLimit() < FormatLevel.COMPRESSED_COLLECTIONS;
+                && compression.takesLength(partition.compressed().compressibleLength(record));
     }
 
     /** Whether there is work that can be done now. Needs no lock. */
@@ -277,11 +250,6 @@ final class CompressionQueue {
     /** Runs once per second. */
     void tick(boolean decays) {
         probesLeft = PROBES_PER_TICK;
-        ignoresOlderServers &= hasOlderServers();
-        if (awaitsUpgrade && !hasOlderServers()) {
-            awaitsUpgrade = false;
-            requestScan();
-        }
         if (decays) {
             hot.decay();
         }

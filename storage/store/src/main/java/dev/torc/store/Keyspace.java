@@ -70,7 +70,6 @@ public final class Keyspace {
     private volatile @Nullable Compression compression;
     private final CompressionNote compressionNote = new CompressionNote(this);
     private volatile boolean lacksZstd;
-    private volatile int formatLimit = FormatLevel.CURRENT;
     private Compression.Host compressionHost = Compression.Host.NONE;
     private volatile @Nullable SlotSet keptSlots;
     private WholeDatabases whole = WholeDatabases.NONE;
@@ -261,15 +260,6 @@ public final class Keyspace {
             }
         }
         return compression;
-    }
-
-    /** Sets the lowest {@link FormatLevel} among the servers that may have to hold this data. Takes no lock. */
-    public void formatLimit(int level) {
-        formatLimit = level;
-    }
-
-    int formatLimit() {
-        return formatLimit;
     }
 
     CompressionNote compressionNote() {
@@ -471,9 +461,7 @@ public final class Keyspace {
         }
         long number = invalidations.checkedNote(text, told);
         boolean isNewPattern = text.startsWith(Notes.MATCH) && number != 0 && notes.numberOf(db, text) != number;
-        boolean decides = !isHeld(Hold.REPLICA) && !isHeld(Hold.LOADING);
-        if (number != 0 && decides && notesEditor.overflowsOlderServers(db, text)
-                || !notesEditor.put(db, text, number)) {
+        if (!notesEditor.put(db, text, number)) {
             return false;
         }
         if (text.equals(Notes.COMPRESSION)) {

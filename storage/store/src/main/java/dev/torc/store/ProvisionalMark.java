@@ -3,10 +3,8 @@ package dev.torc.store;
 /**
  * The expiry time that a client has set for an entry which the shield expires earlier.
  *
- * <p>From {@link FormatLevel#PROVISIONAL_MARKS} on, an {@link Extension}'s fresh-until field can hold this mark. None
- * is written while an older server is known. A journal effect cannot change its length, so one that joins later may
- * still get a mark, and reads it as "fresh for millions of years". The mark repeats some bits of the entry's real
- * expiry time, so that it lapses when such a server changes that time.
+ * <p>An {@link Extension}'s fresh-until field can hold this mark. The mark repeats some bits of the entry's real expiry
+ * time, so that it lapses when that time changes.
  *
  * <pre>
  * bits 60-63  6

@@ -7,7 +7,6 @@ import dev.torc.memory.PageHeap;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Producers;
-import dev.torc.values.stream.Rows;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.ArrayList;
@@ -56,9 +55,7 @@ class StreamRowsTest {
             stream.open(rows).create(Producers.Window.DEFAULT);
             Text name = Text.of("g");
             stream.group().create(name.address(), name.length(), StreamId.MIN, 0);
-            assertThat(Rows.hasExtras(rows)).isFalse();
             stream.group().beginQueue(name.address(), name.length());
-            assertThat(Rows.hasExtras(rows)).isTrue();
             stream.group().put(new Pending(new StreamId(5, 1), stream.group().released(), 0, 3));
             long producer = stream.producers().create(name.address(), name.length(), new Producers.Window(1, 7));
             Text message = Text.of("m");

@@ -3,7 +3,6 @@ package dev.torc.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.torc.peers.Effort;
 import dev.torc.peers.Programs;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
@@ -17,12 +16,12 @@ import java.util.stream.Stream;
 public enum Build {
     /** The last commit with journals of version 1. It has only strings, and no replicas. */
     STRINGS("1c7cdb25", 0),
-    FIRST("8c991291", FormatLevel.FIRST),
-    SECOND("10c41fa3", FormatLevel.STREAMS),
-    THIRD("c732f7b4", FormatLevel.ANNOUNCED),
-    FOURTH("f665197d", FormatLevel.SEARCH),
-    FIFTH("54cd8a84", FormatLevel.LINEAGE),
-    SIXTH("d086ca09", FormatLevel.CLUSTER_SETTINGS),
+    FIRST("8c991291", 1),
+    SECOND("10c41fa3", 2),
+    THIRD("c732f7b4", 3),
+    FOURTH("f665197d", 4),
+    FIFTH("54cd8a84", 5),
+    SIXTH("d086ca09", 6),
     TODAY("level-" + FormatLevel.CURRENT, FormatLevel.CURRENT);
 
     private static final Path GOLDEN = Project.ROOT.resolve("tests/acceptance/src/test/resources/releases");
@@ -42,7 +41,7 @@ public enum Build {
         String lack = "the releases are built from git's history, and ";
         assumeTrue(Files.exists(Project.ROOT.resolve(".git")), lack + "this tree is no clone");
         Programs.require("git", "git");
-        for (Build release : releasesToRun()) {
+        for (Build release : List.of(FIFTH, SIXTH)) {
             Process git = new ProcessBuilder("git", "cat-file", "-e", release.commit + "^{commit}")
                     .directory(Project.ROOT.toFile())
                     .redirectErrorStream(true)
@@ -58,11 +57,6 @@ public enum Build {
     /** Returns the folder of the files that this version has written. */
     public Path golden() {
         return GOLDEN.resolve(commit);
-    }
-
-    /** Returns the releases that tests start: the last one in CI, and otherwise all of them. */
-    public static List<Build> releasesToRun() {
-        return Effort.of(List.of(SIXTH), List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH));
     }
 
     /** Returns the command that runs this version. The first call for a release builds it, in about a minute. */

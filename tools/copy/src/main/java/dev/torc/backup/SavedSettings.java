@@ -3,10 +3,10 @@ package dev.torc.backup;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.settings.ClusterScope;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.notes.Notes;
 import dev.torc.terminal.VisibleText;
 import dev.torc.text.Plural;
@@ -49,7 +49,7 @@ record SavedSettings(Map<String, String> values) {
 
     private static boolean isSupportedBy(NodeClient node) throws IOException {
         InfoReply server = node.info("server");
-        return server.number("torc_format_level") >= FormatLevel.CLUSTER_SETTINGS
+        return server.number("torc_format_level") >= FormatQuestion.OLDEST_PEER
                 && node.info("cluster").number("cluster_enabled") == 1;
     }
 

@@ -4,11 +4,8 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.ChangeResult;
 import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.Definitions;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.users.UserGate;
 import dev.torc.commands.feature.users.Users;
-import dev.torc.store.FormatLevel;
 import dev.torc.text.Plural;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Node;
@@ -178,10 +175,6 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         Deadline deadline = new Deadline(patience.managersMs());
         String refusal = "CLUSTERDOWN nothing was changed: this node has not joined its cluster";
         do {
-            FormatLimit limit = OlderServers.of(server).limit();
-            if (limit.level() < FormatLevel.ANNOUNCED) {
-                return new Failure(limit.refusal("changes of a cluster's users and functions", FormatLevel.ANNOUNCED));
-            }
             DefinitionSync managers = following;
             try {
                 DefinitionSync.Made made = managers == null ? null : attempt(managers, edit, deadline);

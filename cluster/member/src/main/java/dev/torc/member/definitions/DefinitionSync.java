@@ -5,11 +5,9 @@ import dev.torc.commands.call.environment.ChangeResult;
 import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Subject;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.Users;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.notes.Notes;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Paths;
@@ -101,7 +99,6 @@ final class DefinitionSync {
         if (!tree.known().head().isComplete()) {
             gather();
         }
-        settingRules.warnOfOlderNodes();
         Edition edition = tree.known();
         if (edition.head().isComplete()) {
             announceOwnUsers();
@@ -134,10 +131,7 @@ final class DefinitionSync {
             }
             local.show(notes);
         }
-        // Rebuilt managers never learn the level of dead nodes, but a complete edition proves it.
-        boolean isUpgraded =
-                local.shown().head().isComplete() || OlderServers.of(server).levelOfAllNodes() >= FormatLevel.ANNOUNCED;
-        if (leads && mine != null && isUpgraded) {
+        if (leads && mine != null) {
             takeover.handIn(mine.id(), local.shown());
             if (mine.equals(topology.shards().getFirst())) {
                 takeover.complete(topology.shards());

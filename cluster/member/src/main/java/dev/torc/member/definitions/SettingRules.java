@@ -4,11 +4,8 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.settings.ShieldRule;
-import dev.torc.store.FormatLevel;
 import dev.torc.topology.Topology;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +18,6 @@ import java.util.Map;
 final class SettingRules {
     private final ServerState server;
     private final String node;
-    private boolean hasWarned;
 
     SettingRules(ServerState server, String node) {
         this.server = server;
@@ -55,16 +51,5 @@ final class SettingRules {
             }
         }
         return changes;
-    }
-
-    /** Logs once that an older node does not obey the rules. */
-    void warnOfOlderNodes() {
-        FormatLimit limit = OlderServers.of(server).limit();
-        boolean isDue =
-                limit.level() < FormatLevel.SHIELD && !Shield.of(server).rules().isEmpty();
-        if (isDue && !hasWarned) {
-            server.log().warn("Shield rules do not apply on {}, which runs an older version of Torc", limit.server());
-        }
-        hasWarned = isDue;
     }
 }

@@ -6,9 +6,9 @@
  * Each node watches the head, keeps a copy on its disk ({@code StoredEdition}), and reports which version it has
  * ({@code AppliedVersions}). A client gets its reply when each node has its change or is known to have exited.
  *
- * <p>Older versions kept users and functions as metadata records ({@code Notes}) in each shard. These remain
- * authoritative until all nodes are upgraded and each primary has handed its own to the managers
- * ({@code DefinitionImport}). {@code ClusterDefinitions} connects the parts. docs/format/topology.md has the formats.
+ * <p>Format level 2 kept users and functions as metadata records ({@code Notes}) in each shard. These remain
+ * authoritative until each primary has handed its own to the managers ({@code DefinitionImport}).
+ * {@code ClusterDefinitions} connects the parts. docs/format/topology.md has the formats.
  */
 @NullMarked
 package dev.torc.member.definitions;

@@ -10,7 +10,6 @@ import dev.torc.member.definitions.MemoryTree.Fault;
 import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.store.CountedHeap;
-import dev.torc.store.FormatLevel;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Node;
@@ -334,24 +333,21 @@ class ClusterDefinitionsTest {
     }
 
     @Test
-    void theShardsNotesCountUntilAllNodesAreUpgradedAndAreThenTakenAlong() throws Exception {
-        Consumer<FollowingNode.Start> mixed = with -> with.lowestLevel = FormatLevel.STREAMS;
+    void theDefinitionsInTheShardsNotesAreTakenAlong() throws Exception {
         List<String> notesOfA =
                 List.of("user ann on nopass +@all", "user bob on nopass +@all", "function " + library("one", "f", 1));
-        FollowingNode a = start("a", mixed.andThen(with -> with.notes = notesOfA));
-        FollowingNode b = start(
-                "b",
-                mixed.andThen(with -> with.notes = List.of(
-                        "user bob deleted", "user default on nopass ~* +@all", "function " + library("two", "g", 2))));
-        FollowingNode spare = start("spare", mixed.andThen(with -> with.patience = SHORT));
+        FollowingNode a = start("a", with -> with.notes = notesOfA);
+        FollowingNode spare = start("spare", with -> with.patience = SHORT);
+
         assertThat(a.ask("ACL USERS")).isEqualTo("ann bob default");
         assertThat(a.ask("FCALL f 0")).isEqualTo("1");
-        assertThat(a.ask("ACL DELUSER ann")).startsWith("OLDNODE node old runs an older version");
-        assertThat(a.ask("FUNCTION FLUSH")).startsWith("OLDNODE");
         assertThat(spare.ask("PING")).startsWith("LOADING this node does not know the users");
         assertThat(a.notes()).isEqualTo(notesOfA);
 
-        nodes.forEach(node -> node.lowestLevel(FormatLevel.ANNOUNCED));
+        FollowingNode b = start(
+                "b",
+                with -> with.notes = List.of(
+                        "user bob deleted", "user default on nopass ~* +@all", "function " + library("two", "g", 2)));
         assertThat(b.ask("ACL SETUSER cid")).isEqualTo("OK");
         for (FollowingNode node : nodes) {
             assertThat(node.ask("ACL USERS")).isEqualTo("ann cid default");
@@ -489,9 +485,6 @@ class ClusterDefinitionsTest {
             ask(app, "AUTH app any");
             assertThat(ask(app, "TORC CONFIG SET timeout 300")).startsWith("NOPERM");
         }
-        a.lowestLevel(FormatLevel.LINEAGE);
-        assertThat(a.ask("TORC CONFIG SET timeout 300")).startsWith("OLDNODE");
-        assertThat(a.ask("ACL SETUSER app -torc|config")).startsWith("OLDNODE");
         assertThat(a.ask("TORC CONFIG GET")).isEmpty();
         assertThat(a.ask("TORC CONFIG UNSET timeout")).isEqualTo("OK");
     }
@@ -652,11 +645,12 @@ class ClusterDefinitionsTest {
     @Test
     void noUserGetsARuleThatAnOlderNodeCannotRead() throws IOException {
         FollowingNode a = startAlone();
-        a.lowestLevel(3);
+        a.lowestLevel(6);
 
-        for (String rule : List.of("+@search", "-FT.SEARCH", "(~a* +@json)", "+bf.add")) {
+        for (String rule : List.of("+torc|class", "-TORC|CLASS", "(~a* +torc|class)")) {
             assertThat(a.ask("ACL", "SETUSER", "ann", rule)).as(rule).startsWith("OLDNODE ");
         }
-        assertThat(a.ask("ACL SETUSER ann >+@search ~+ft.* +@read")).isEqualTo("OK");
+        assertThat(a.ask("ACL SETUSER ann >+torc|class ~+torc|class +torc|config"))
+                .isEqualTo("OK");
     }
 }

@@ -17,7 +17,6 @@ import dev.torc.server.TorcServer;
 import dev.torc.settings.MemoryNeed;
 import dev.torc.settings.Settings;
 import dev.torc.store.CountedHeap;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.notes.Notes;
 import dev.torc.topology.Node;
@@ -56,7 +55,6 @@ final class FollowingNode implements Membership, ServerCluster {
         /** The patterns of stored rules, which are strict and have 500 ms. */
         List<String> rules = List.of();
 
-        int lowestLevel = FormatLevel.CURRENT;
         boolean isCut;
         boolean hasFeed;
     }
@@ -95,13 +93,12 @@ final class FollowingNode implements Membership, ServerCluster {
         start.notes.forEach(text -> keyspace.note(0, text, 1));
         start.rules.forEach(pattern -> keyspace.note(0, Notes.SHIELD + pattern, 1_001));
         keyspace.unlockAll();
-        lowestLevel(start.lowestLevel);
         Objects.requireNonNull(definitions).start(folder, id);
         definitions.follow(id, managers);
     }
 
     void lowestLevel(int level) {
-        OlderServers.of(server.state()).nodes(new FormatLimit(level, "node old"), level);
+        OlderServers.of(server.state()).limit(new FormatLimit(level, "node old"));
     }
 
     RespClient connect() throws IOException {

@@ -14,7 +14,6 @@ public final class ConnectedReplica {
     private final Client client;
     private final FollowRequest request;
     private final String host;
-    private final int formatLevel;
     final Outbox out;
     volatile boolean copying = true;
     volatile long applied = -1;
@@ -33,9 +32,8 @@ public final class ConnectedReplica {
     volatile long promisedNs = Acknowledgement.NO_TIME;
     volatile @Nullable ReplicaSender sender;
 
-    ConnectedReplica(Client client, FollowRequest request, int formatLevel, Outbox out, long nowNs) {
+    ConnectedReplica(Client client, FollowRequest request, Outbox out, long nowNs) {
         this.out = out;
-        this.formatLevel = formatLevel;
         this.client = client;
         this.request = request;
         this.host = hostOf(client, request);
@@ -45,7 +43,7 @@ public final class ConnectedReplica {
     }
 
     /** Returns the address at which the sender of a request listens. */
-    public static String hostOf(Client client, FollowRequest request) {
+    static String hostOf(Client client, FollowRequest request) {
         return request.ip().isEmpty() ? hostOf(client.connection().remoteAddress()) : request.ip();
     }
 
@@ -65,11 +63,6 @@ public final class ConnectedReplica {
 
     FollowRequest request() {
         return request;
-    }
-
-    /** Returns the format level that both sides of the link have. */
-    int formatLevel() {
-        return formatLevel;
     }
 
     public String host() {

@@ -3,8 +3,6 @@ package dev.torc.replication.primary;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Replication.Acknowledgement;
-import dev.torc.feed.DowngradeCheck;
-import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.JournalClosedException;
 import dev.torc.journal.PositionGoneException;
@@ -12,8 +10,8 @@ import dev.torc.links.FollowRequest;
 import dev.torc.links.Heartbeat;
 import dev.torc.links.Outbox;
 import dev.torc.persistence.ReplicationJournal;
+import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.settings.ReplicationSettings;
-import dev.torc.store.FormatLevel;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.util.List;
@@ -46,8 +44,6 @@ public final class ConnectedReplicas {
     private final List<ConnectedReplica> all = new CopyOnWriteArrayList<>();
     private final Set<Thread> senders = ConcurrentHashMap.newKeySet();
     private final EndSamples ends = new EndSamples();
-    private final OlderReplicas older;
-    private final DowngradeCheck obstacles;
     private final CopyPace pace = new CopyPace();
     private final AtomicLong copies = new AtomicLong();
     private final AtomicLong continued = new AtomicLong();
@@ -76,8 +72,6 @@ public final class ConnectedReplicas {
         this.server = server;
         this.settings = server.settings().replication;
         this.log = log;
-        this.older = new OlderReplicas(server);
-        this.obstacles = new DowngradeCheck(server.keyspace());
         this.process = process;
         this.acknowledgementsWanted = acknowledgementsWanted;
         this.onProgress = onProgress;
@@ -87,17 +81,18 @@ public final class ConnectedReplicas {
 
     // ---- replicas come and go
 
-    /** Counts the format level of a primary that becomes this server's replica, before this server takes writes. */
-    public void expect(Client client, FollowRequest request, int formatLevel) {
-        older.admit(ConnectedReplica.hostOf(client, request) + ":" + request.port(), formatLevel);
+    /** Returns the error for a replica that is older than 1.2.0, and logs it once, because the replica keeps asking. */
+    public String refuseAsTooOld(Client client, FollowRequest request) {
+        String refusal = ConnectedReplica.hostOf(client, request) + ":" + request.port() + " " + FormatQuestion.TOO_OLD;
+        if (!refusal.equals(lastRefusal)) {
+            server.log().warn("Replica {}", refusal);
+        }
+        lastRefusal = refusal;
+        return "OLDNODE replica " + refusal;
     }
 
-    /**
-     * Makes a client's connection a replica's link; returns the error to reply, or null.
-     *
-     * @param formatLevel the level that both sides have
-     */
-    public synchronized @Nullable String serve(Client client, FollowRequest request, int formatLevel) {
+    /** Makes a client's connection a replica's link; returns the error to reply, or null. */
+    public synchronized @Nullable String serve(Client client, FollowRequest request) {
         if (closed) {
             return "ERR the server is shutting down";
         }
@@ -108,8 +103,7 @@ public final class ConnectedReplicas {
         if (all.size() >= MAX) {
             return "ERR too many replicas (expected: at most " + MAX + ")";
         }
-        ConnectedReplica replica =
-                new ConnectedReplica(client, request, formatLevel, new Outbox(client, server), server.nanoTime());
+        ConnectedReplica replica = new ConnectedReplica(client, request, new Outbox(client, server), server.nanoTime());
         all.add(replica);
         senders.removeIf(sender -> !sender.isAlive());
         senders.add(replica.out.start("torc-replica-" + replica, () -> run(replica)));
@@ -138,13 +132,6 @@ public final class ConnectedReplicas {
                 ReplicaSender sender = new ReplicaSender(replica, this, log.want(), server)) {
             replica.sender = sender;
             sender.run();
-        } catch (BeyondLevelException e) {
-            older.forget(replica.toString());
-            String refusal = replica + ": " + e.getMessage();
-            if (!refusal.equals(lastRefusal)) { // the replica asks again every two seconds
-                server.log().warn("No link for replica {} (expected: upgrade it, or delete this data)", refusal);
-            }
-            lastRefusal = refusal;
         } catch (IOException | JournalClosedException e) {
             server.log().info("The link to replica {} closed: {}", replica, e.getMessage());
         } catch (PositionGoneException e) {
@@ -235,9 +222,7 @@ public final class ConnectedReplicas {
     }
 
     private void noteReads(ConnectedReplica replica, Acknowledgement told) {
-        // Older replicas promise nothing. Their echo shows at least that they had not been promoted.
-        long promisedNs = replica.formatLevel() < FormatLevel.BOUNDED_READS ? told.echoNs() : told.promisedNs();
-        replica.promisedNs = Math.max(replica.promisedNs, Math.min(promisedNs, server.nanoTime()));
+        replica.promisedNs = Math.max(replica.promisedNs, Math.min(told.promisedNs(), server.nanoTime()));
         boolean isFirst = replica.clockNs == Acknowledgement.NO_TIME && told.clockNs() != Acknowledgement.NO_TIME;
         replica.clockNs = told.clockNs();
         ReplicaSender sender = replica.sender;
@@ -298,7 +283,6 @@ public final class ConnectedReplicas {
      */
     public void sample() {
         endSilent();
-        older.look(all);
         Journal journal = log.journal();
         if (journal != null && !all.isEmpty()) {
             ends.add(journal.endPosition(), server.nanoTime());
@@ -399,27 +383,14 @@ public final class ConnectedReplicas {
 
     // ---- what senders ask
 
-    DowngradeCheck obstacles() {
-        return obstacles;
-    }
-
-    /** Refuses commands from now on whose data a replica could not hold. */
-    void admit(ConnectedReplica replica) {
-        older.admit(replica.toString(), replica.formatLevel());
-    }
-
     long process() {
         return process;
     }
 
-    /** Returns the part of a heartbeat about reads, or null if the replica gets none. */
+    /** Returns the part of a heartbeat about reads, or null outside of a cluster. */
     Heartbeat.@Nullable Reads readsFor(ConnectedReplica replica) {
         Watermarks inCluster = watermarks;
-        if (inCluster == null || replica.formatLevel() < FormatLevel.BOUNDED_READS) {
-            return null;
-        }
-        Heartbeat.Reads reads = inCluster.of(replica.process(), replica.clockNs);
-        return replica.formatLevel() < FormatLevel.LOCAL_READS ? reads.withoutLeases() : reads;
+        return inCluster == null ? null : inCluster.of(replica.process(), replica.clockNs);
     }
 
     boolean wantAcknowledgements() {

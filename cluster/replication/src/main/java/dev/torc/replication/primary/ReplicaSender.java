@@ -4,8 +4,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.feed.CopyOrder;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
-import dev.torc.feed.RangeSource;
-import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
@@ -16,10 +14,8 @@ import dev.torc.links.MessageType;
 import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.links.Start.Mode;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SharedUses;
-import dev.torc.store.hashing.SlotSet;
 import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.List;
@@ -56,7 +52,6 @@ final class ReplicaSender implements AutoCloseable {
     private final Outbox out;
     private final Buffer frames;
     private final Buffer body;
-    private final Downgrade downgrade;
     private final SharedUses.Peer uses;
     private final LoopDelegation delegation;
     private final MessagePace pace = new MessagePace(System.nanoTime());
@@ -94,7 +89,6 @@ final class ReplicaSender implements AutoCloseable {
         this.server = server;
         this.keyspace = server.keyspace();
         this.journal = journal;
-        this.downgrade = new Downgrade(replica.formatLevel());
         this.epochs = journal.epochs();
         this.epoch = epochs.newest().number();
         this.copyOf = connectedReplicas.process() ^ epochs.newest().id();
@@ -130,7 +124,6 @@ final class ReplicaSender implements AutoCloseable {
     /** Serves the replica until the link breaks. */
     void run() throws IOException, PositionGoneException {
         Start start = choose();
-        connectedReplicas.admit(replica);
         try (Feed feed = new Feed(journal, start.position())) {
             if (start.mode() == Mode.CONTINUE) {
                 connectedReplicas.hasAll(replica);
@@ -164,19 +157,17 @@ final class ReplicaSender implements AutoCloseable {
         long keys = keyspace.size();
         long end = journal.endIfOpen();
         CopyOrder begun = request.copy().process() == nameOf(CopyOrder.SPREAD) ? CopyOrder.SPREAD : CopyOrder.ASCENDING;
-        if (request.copy().process() == nameOf(begun) && canSendFrom(request.position())) {
+        if (request.copy().process() == nameOf(begun) && Feed.canBeginAt(journal, request.position())) {
             order = begun;
-            connectedReplicas.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + replica);
             server.log().info("Replica {} is resuming its full sync", replica);
             return start(Mode.RESUME, request.position(), keys);
         }
         long common = EpochTable.commonPosition(epochs, end, request.epochs(), request.position());
-        if (common != EpochTable.GONE && canSendFrom(common)) {
+        if (common != EpochTable.GONE && Feed.canBeginAt(journal, common)) {
             connectedReplicas.countContinued();
             server.log().info("Replica {} is resuming from position {}", replica, common);
             return start(Mode.CONTINUE, common, keys);
         }
-        connectedReplicas.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + replica);
         connectedReplicas.countCopy(!request.epochs().entries().isEmpty());
         long delayNs = connectedReplicas.copyDelayNs(replica);
         if (delayNs > 0) {
@@ -185,8 +176,7 @@ final class ReplicaSender implements AutoCloseable {
             out.pause(delayNs);
         }
         server.log().info("Replica {} is starting a full sync, {}", replica, Plural.of(keys, "key"));
-        if (replica.formatLevel() < FormatLevel.SPREAD_COPIES
-                || keyspace.memory().plainBytesNow() < SPREAD_BYTES_MIN) {
+        if (keyspace.memory().plainBytesNow() < SPREAD_BYTES_MIN) {
             return start(Mode.COPY, journal.endIfOpen(), keys);
         }
         order = CopyOrder.SPREAD;
@@ -200,12 +190,6 @@ final class ReplicaSender implements AutoCloseable {
 
     private Start start(Mode mode, long position, long keys) {
         return new Start(mode, nameOf(order), keyspace.hasher().seed(), position, keys, epochs);
-    }
-
-    /** Returns whether the journal has all changes from a position on, and the replica can hold them. */
-    private boolean canSendFrom(long position) throws IOException, PositionGoneException {
-        long end = downgrade.isNeeded() ? journal.endIfOpen() : position;
-        return Feed.canBeginAt(journal, position, end, frame -> downgrade.obstacleIn(frame) == null);
     }
 
     // ---- a full copy
@@ -239,7 +223,6 @@ final class ReplicaSender implements AutoCloseable {
 
     private void sendSlice(long slice, long length, long keys) throws IOException {
         sendFrames();
-        downgrade.effects(slice + RangeSource.HEADER, length - RangeSource.HEADER);
         out.send(MessageType.SLICE, connectedReplicas.wantAcknowledgements(), false, epoch, slice, length);
         copiedKeys = keys;
         if (System.nanoTime() - nextProgressNs >= 0) {
@@ -252,12 +235,11 @@ final class ReplicaSender implements AutoCloseable {
 
     private void frame(long frame, long length) throws IOException {
         long bytes = length + 7 & -8;
-        if (bytes > Feed.MESSAGE && !downgrade.isNeeded()) {
+        if (bytes > Feed.MESSAGE) {
             sendFrames();
             sendFrames(frame, bytes);
         } else {
             frames.append(frame, bytes);
-            downgrade.frame(frames.address() + frames.length() - bytes);
             if (frames.length() >= Feed.MESSAGE) {
                 sendFrames();
             }
@@ -341,9 +323,7 @@ final class ReplicaSender implements AutoCloseable {
 
     /** Even an empty message is sent, because it asks for the replica's keys. */
     private void sendUses(long nowNs) throws IOException {
-        if (replica.formatLevel() >= FormatLevel.LOCAL_READS
-                && nowNs - nextUsesNs >= 0
-                && keyspace.sharedUses().areNeeded()) {
+        if (nowNs - nextUsesNs >= 0 && keyspace.sharedUses().areNeeded()) {
             nextUsesNs = nowNs + BUSY_HEARTBEAT_NS / 2; // each confirmed write may ask for a heartbeat
             byte[] keys = uses.take();
             body.append(keys, 0, keys.length);
@@ -356,10 +336,10 @@ final class ReplicaSender implements AutoCloseable {
         body.clear();
     }
 
-    /** Whether to ask for the replica's disk now. Replicas of the first two levels would refuse the question. */
+    /** Whether to ask for the replica's disk now. */
     private boolean takeDiskWish(long sent) {
         long wanted = diskWantedAt.get();
-        if (wanted == NOT_WANTED || wanted > sent || replica.formatLevel() < FormatLevel.ANNOUNCED) {
+        if (wanted == NOT_WANTED || wanted > sent) {
             return false;
         }
         diskWantedAt.compareAndSet(wanted, NOT_WANTED);

@@ -16,12 +16,16 @@ import dev.torc.links.MessageType;
 import dev.torc.links.MetadataVersion;
 import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
+import dev.torc.protocol.client.ErrorReplyException;
+import dev.torc.protocol.client.FormatQuestion;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.retry.Backoff;
 import dev.torc.settings.ReplicationSettings;
 import dev.torc.store.Compression;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.SharedUses;
 import dev.torc.transport.thread.Joining;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -56,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> The link has a thread of its own. Any thread may read its figures and stop it.
  */
 public final class PrimaryLink {
+    private static final int ANSWER_MAX = 8_192;
+
     private enum State {
         WAITING(Link.CONNECT),
         CONNECTING(Link.CONNECTING),
@@ -116,10 +122,10 @@ public final class PrimaryLink {
     /** Guarded by this object's monitor. */
     private @Nullable OutputStream out;
 
-    /** Whether the primary of this connection has asked for the disk. Older ones do not know its word. */
+    /** Whether the primary of this connection has asked for the disk. */
     private volatile boolean reportsDisk;
 
-    /** Whether the primary of this connection sends watermarks. Older ones do not know {@code CLOCK}. */
+    /** Whether the primary of this connection sends watermarks. Only those of a cluster do. */
     private volatile boolean reportsClock;
 
     /** The primary's time in the last heartbeat upon which this server has promised not to lead. */
@@ -371,6 +377,7 @@ public final class PrimaryLink {
                 return;
             }
             primarysProcess.connected();
+            requireSupportedPrimary(open);
             if (capacity.isStopped()) {
                 resumeIfDataFits(open);
             }
@@ -410,6 +417,18 @@ public final class PrimaryLink {
             throw new IOException(capacity.problem());
         }
         data.requireFullSync(); // the journal would replay the growth before the deletions
+    }
+
+    private void requireSupportedPrimary(Socket open) throws IOException {
+        open.setSoTimeout(Math.clamp(TimeUnit.SECONDS.toMillis(settings.timeout.longValue()), 0, Integer.MAX_VALUE));
+        try {
+            FormatQuestion.requireSupported(
+                    new RespClient(open.getInputStream(), open.getOutputStream(), open, ANSWER_MAX), "it");
+        } catch (ErrorReplyException e) {
+            throw new IOException("it refuses: " + e.text(), e);
+        } catch (EOFException e) {
+            throw new IOException("it closed the connection", e);
+        }
     }
 
     private FollowRequest request() {

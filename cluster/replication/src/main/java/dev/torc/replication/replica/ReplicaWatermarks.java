@@ -31,7 +31,7 @@ public final class ReplicaWatermarks {
     /** Takes a heartbeat's watermark, unless this server has older users than its primary. */
     void heartbeat(Heartbeat beat, MetadataVersion own, long nowNs) {
         Heartbeat.Reads reads = beat.reads();
-        if (reads == null) { // an older primary sends no watermark, so its heartbeat has to do
+        if (reads == null) { // a primary outside of a cluster sends no watermark, so its heartbeat has to do
             add(new Watermark(beat.position(), nowNs, own.topologyEpoch(), 0));
         } else if (reads.watermarkNs() != Heartbeat.Reads.NO_TIME
                 && reads.watermarkNs() <= nowNs

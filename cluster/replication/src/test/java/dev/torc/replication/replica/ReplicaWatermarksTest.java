@@ -59,7 +59,7 @@ class ReplicaWatermarksTest {
     }
 
     @Test
-    void anOlderPrimarysHeartbeatCountsFromItsArrival() {
+    void aHeartbeatWithoutAWatermarkCountsFromItsArrival() {
         hear(100, null);
         watermarks.applied(100);
 

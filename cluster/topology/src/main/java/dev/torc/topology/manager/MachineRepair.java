@@ -59,7 +59,7 @@ final class MachineRepair {
 
     private void begin(Roster roster, Draft draft) {
         Topology topology = draft.topology();
-        if (!topology.isBalanced() || !roster.allMayChangeShards(topology)) {
+        if (!topology.isBalanced()) {
             return;
         }
         List<Shard> whole = topology.shards().stream()

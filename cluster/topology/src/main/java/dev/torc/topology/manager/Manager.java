@@ -5,7 +5,6 @@ import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Lease;
-import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Peers;
 import dev.torc.topology.Shard;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -231,7 +229,6 @@ public final class Manager {
         Topology topology = draft.topology();
         List<Shard> shards = topology.shards();
         guards.keySet().removeIf(shard -> topology.shard(shard) == null);
-        NodeFormats formats = Objects.requireNonNullElse(view.formats.value(), NodeFormats.NONE);
         turn++;
         for (int i = 0; i < shards.size(); i++) {
             String shard = shards.get((i + turn) % shards.size()).id();
@@ -244,7 +241,7 @@ public final class Manager {
                                         ? guard
                                         : new ShardGuard(
                                                 id, lease, probes, new BusyCheck(coordination, id), clocks, plan, log))
-                        .tick(election.steadySinceNanos(), view.requests.get(shard), formats, draft);
+                        .tick(election.steadySinceNanos(), view.requests.get(shard), draft);
             }
         }
         new WaitingShards(roster, draft).tick();

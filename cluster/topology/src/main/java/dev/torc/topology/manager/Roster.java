@@ -2,7 +2,6 @@ package dev.torc.topology.manager;
 
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
-import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Place;
 import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
@@ -41,13 +40,6 @@ record Roster(View view, Probes probes, Timing timing, Plan plan, long nowNanos)
     boolean admits(Node node) {
         Size size = view.size.value();
         return size == null || size.admits(of(node));
-    }
-
-    /** Returns whether no node is known to be too old to go from one shard straight to another. */
-    boolean allMayChangeShards(Topology topology) {
-        return Objects.requireNonNullElse(view.formats.value(), NodeFormats.NONE)
-                .tooOldToChangeShards(topology)
-                .isEmpty();
     }
 
     @Nullable Lease lease(Shard shard) {

@@ -4,7 +4,6 @@ import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
-import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
@@ -111,7 +110,7 @@ final class ShardGuard {
      *
      * @param steadySinceNanos since when the coordination service has worked for this manager
      */
-    void tick(long steadySinceNanos, @Nullable Mirror<Request> requested, NodeFormats formats, Draft draft) {
+    void tick(long steadySinceNanos, @Nullable Mirror<Request> requested, Draft draft) {
         Lease lease = mirror.value();
         Shard shard = draft.topology().shard(id);
         // Lease and topology change the epoch in one commit: where they differ, one of them is old.
@@ -134,13 +133,13 @@ final class ShardGuard {
                     && request.kind() == Request.Kind.FAILOVER
                     && state == State.HEALTHY) {
                 handoverSinceNanos = handoverSinceNanos == 0 ? now : handoverSinceNanos;
-                handOver(request.node(), requested.version(), lease, formats, draft.topology(), now);
+                handOver(request.node(), requested.version(), lease, draft.topology(), now);
             } else if (request == null
                     && state == State.HEALTHY
                     && (leavesAsPrimary(shard, draft.topology()) || !canWrite(shard.primary()))
                     && now >= nextHandoverNanos) {
                 nextHandoverNanos = now + 3 * timing.nodeTimeoutNanos();
-                handOver("", -1, lease, formats, draft.topology(), now);
+                handOver("", -1, lease, draft.topology(), now);
             }
         }
         boolean promoted = !shard.equals(draft.topology().shard(id)) && state == State.HEALTHY;
@@ -321,8 +320,7 @@ final class ShardGuard {
      *
      * @param wanted the node that should become primary, or an empty string for any
      */
-    private void handOver(
-            String wanted, int requestVersion, Lease lease, NodeFormats formats, Topology topology, long now) {
+    private void handOver(String wanted, int requestVersion, Lease lease, Topology topology, long now) {
         Node primary = topology.node(Node.idOf(lease.primary()));
         for (String replica : lease.inSync()) {
             String id = Node.idOf(replica);
@@ -330,7 +328,7 @@ final class ShardGuard {
             if (primary != null && isWanted) {
                 Pulse pulse = probes.pulseSince(id, now - timing.renewalNanos());
                 boolean isFit = pulse != null && pulse.process().equals(replica) && pulse.coordinated();
-                Question question = isFit && formats.canAppoint(primary.id())
+                Question question = isFit
                         ? new Question.Appoint(lease.epoch(), replica, requestVersion)
                         : new Question.HandOver(lease.epoch(), replica);
                 probes.ask(primary, question, now);

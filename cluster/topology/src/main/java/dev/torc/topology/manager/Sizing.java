@@ -37,7 +37,7 @@ final class Sizing {
             draft.add(
                     "the cluster has its size",
                     new Change.Put(Paths.SIZE, size.in(Size.State.REACHED).encode(), stored.version()));
-        } else if (roster.allMayChangeShards(draft.topology())) {
+        } else {
             if (size.isWanted()) {
                 countShards(size, roster, timing, draft);
             }

@@ -14,8 +14,8 @@ import java.util.List;
  *
  * <ul>
  *   <li>It <em>appoints</em> the successor: it commits the next lease and topology itself, as a manager would.
- *   <li>It <em>releases</em> the lease, and a manager promotes a replica. That takes some ticks. Older managers ask for
- *       it, and it follows an appointment that has failed.
+ *   <li>It <em>releases</em> the lease, and a manager promotes a replica. That takes some ticks. Managers ask for it if
+ *       the successor cannot keep a lease yet, and it follows an appointment that has failed.
  * </ul>
  */
 final class Handover {

@@ -87,25 +87,6 @@ class HandoverTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void anOlderPrimaryIsAskedToGiveItsLeaseBack(int acks) {
-        play(acks, (world, primary) -> {
-            SimulatedNode older = replica(world);
-            world.formatLevels.put(older.id, 2);
-            world.managers().forEach(SimulatedProcess::kill);
-            world.startManager("m3");
-            world.run(10 * SECOND);
-            beginHandover(world, primary, older);
-            world.await("the older node acknowledges", SECOND, older.replication::isOpen);
-            world.run(SECOND);
-
-            beginHandover(world, older, primary);
-            awaitRelease(world);
-            world.await("the newer node acknowledges", SECOND, primary.replication::isOpen);
-        });
-    }
-
     /** Writes are held from the start, so the stopped replica lacks nothing. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})

@@ -34,9 +34,6 @@ final class SimulatedManager extends SimulatedProcess implements Peers {
             ask(node, new Question.HandOver(appoint.epoch(), appoint.successor()), answer);
             return;
         }
-        if (question instanceof Question.Appoint && world.formatLevels.containsKey(node.id())) {
-            return; // an older node replies with an error
-        }
         world.traffic.count(question.encode().length);
         SimulatedNode target = world.node(node.id());
         if (target == null) {

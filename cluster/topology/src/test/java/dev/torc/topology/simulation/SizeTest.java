@@ -112,25 +112,6 @@ class SizeTest {
         assertThat(pods.topology().shards()).isEqualTo(before.shards());
     }
 
-    @Test
-    void nothingMovesWhileANodeIsTooOld() {
-        Pods pods = new Pods(1, 2, 1, 0, new ArrayList<>());
-        pods.world.formatLevels.put("n0", 2);
-        pods.world.kill("n0");
-        pods.world.restart("n0");
-        pods.world.run(10 * SECOND);
-
-        pods.beginHook(1, 1);
-        pods.world.run(10 * SECOND);
-        assertThat(pods.topology().shards()).hasSize(2).allMatch(shard -> shard.weight() == 1);
-
-        pods.world.formatLevels.clear();
-        pods.world.kill("n0");
-        pods.world.restart("n0");
-        pods.awaitHookAndScale();
-        pods.awaitSize();
-    }
-
     /** {@code -Dtorc.runs=1000} plays more, and {@code -Dtorc.seed=42} plays one. */
     @Large
     @Test

@@ -6,10 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.store.Compression;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.KeyspaceMemory;
 import dev.torc.store.eviction.EvictionPolicy;
@@ -386,22 +383,6 @@ class CompressedReadsTest {
     }
 
     @Test
-    void onlyShortStringsAreCompressedUntilAnOlderReplicaIsUpgraded() {
-        OlderServers older = OlderServers.of(cache.server());
-        older.replicas(new FormatLimit(FormatLevel.COMPRESSED_COLLECTIONS - 1, "a replica"));
-        cache.run("set", "short", "s".repeat((256 << 10) - 1));
-        cache.run("set", "long", "s".repeat(256 << 10));
-        cache.run("hset", "hash", "data", "tea".repeat(300));
-        compression.drain();
-        assertThat(compression.stats().keys()).isOne();
-
-        older.replicas(FormatLimit.NONE);
-        compression.tick();
-        compression.drain();
-        assertThat(compression.stats().keys()).isEqualTo(3);
-    }
-
-    @Test
     void updatingAFieldInAFullCacheNeedsNoRecompression() {
         storeHashesAndDocument();
         runOnBoth("hset", "h1", "seen", "1700000000000");
@@ -625,16 +606,6 @@ class CompressedReadsTest {
         editHashes(300, "hdel KEY n");
 
         assertThat(cache.keyspace().size()).isGreaterThan(2_800);
-    }
-
-    @Test
-    void anOlderReplicaDoesNotMakeEditsEvict() {
-        fillWithHashes(500);
-        OlderServers.of(cache.server()).replicas(new FormatLimit(FormatLevel.COMPRESSED_COLLECTIONS - 1, "a replica"));
-
-        editHashes(500, "hdel KEY n");
-
-        assertThat(cache.keyspace().size()).isEqualTo(500);
     }
 
     @ParameterizedTest

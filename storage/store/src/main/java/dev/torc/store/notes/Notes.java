@@ -62,16 +62,13 @@ public final class Notes {
     /** Maximum length of all texts together. A snapshot starts with them and has memory for this much. */
     public static final int CHARACTERS_MAX = 5 << 20;
 
-    /**
-     * Maximum number of functions' libraries and users, so that they leave room for patterns and marks. Below
-     * {@code FormatLevel.ROOM_FOR_NOTES} it limits all notes together.
-     */
+    /** Maximum number of functions' libraries and users, so that they leave room for patterns and marks. */
     public static final int DEFINITIONS_MAX = 1_000;
 
     /** Maximum length of the notes that {@link #DEFINITIONS_MAX} counts. */
     public static final int DEFINITION_CHARACTERS_MAX = 4 << 20;
 
-    /** Further indexes share the room of libraries, so that level 4 can still hold all notes. */
+    /** Further indexes share the room of libraries, so that all notes stay within their limits. */
     private static final int OWN_INDEXES = 100;
 
     private static final int OWN_INDEX_CHARACTERS = 201_000;
@@ -92,7 +89,6 @@ public final class Notes {
     private int indexCharacters;
     private int definitions;
     private int definitionCharacters;
-    private volatile boolean mustFitOlderServers;
     private volatile int patterns;
 
     /** The notes as readers get them, or null after a change. */
@@ -216,18 +212,5 @@ public final class Notes {
 
     private static boolean fitsDefinitions(int count, int length, String text) {
         return count < DEFINITIONS_MAX && length + text.length() <= DEFINITION_CHARACTERS_MAX;
-    }
-
-    /** Says whether a replica or node is below {@code FormatLevel.ROOM_FOR_NOTES}. Any thread may call this. */
-    public void mustFitOlderServers(boolean must) {
-        mustFitOlderServers = must;
-    }
-
-    /** See {@link NotesEditor#overflowsOlderServers}. */
-    synchronized boolean overflowsOlderServers(int db, String text) {
-        return mustFitOlderServers
-                && !text.startsWith(SPARED)
-                && !byName.containsKey(new Name(db, text))
-                && !fitsDefinitions(byName.size(), characters, text);
     }
 }

@@ -19,9 +19,4 @@ public final class NotesEditor {
     public boolean put(int db, String text, long number) {
         return notes.put(db, text, number);
     }
-
-    /** Returns whether an older server would drop this text for lack of room. */
-    public boolean overflowsOlderServers(int db, String text) {
-        return notes.overflowsOlderServers(db, text);
-    }
 }

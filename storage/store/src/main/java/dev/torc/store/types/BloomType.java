@@ -1,6 +1,5 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.store.hashing.Xxh3;
 import dev.torc.values.bloom.BloomFilter;
 import dev.torc.values.opaque.DamagedValueException;
@@ -20,7 +19,7 @@ public final class BloomType extends OpaqueType {
     private static final int VERSION = 1;
 
     private BloomType() {
-        super(NUMBER, "MBbloom--", "a Bloom filter", FormatLevel.OPAQUE_VALUES, "TorcBloom", VERSION);
+        super(NUMBER, "MBbloom--", "a Bloom filter", "TorcBloom", VERSION);
     }
 
     @Override

@@ -12,14 +12,9 @@ public abstract sealed class CollectionType extends ValueType
     private final String largeEncoding;
 
     CollectionType(
-            Kind kind,
-            String name,
-            String description,
-            int formatLevel,
-            int redisNumber,
-            String compactEncoding,
-            String largeEncoding) {
-        super(kind.number(), name, description, formatLevel, redisNumber);
+            Kind kind, String name, String description, int redisNumber, String compactEncoding, String largeEncoding) {
+
+        super(kind.number(), name, description, redisNumber);
         this.kind = kind;
         this.compactEncoding = compactEncoding;
         this.largeEncoding = largeEncoding;

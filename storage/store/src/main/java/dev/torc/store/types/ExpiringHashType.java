@@ -1,6 +1,5 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.io.IOException;
@@ -17,7 +16,6 @@ public final class ExpiringHashType extends CollectionType {
                 Kind.EXPIRING_HASH,
                 "hash",
                 "a hash whose fields expire",
-                FormatLevel.STREAMS,
                 HashType.TYPE.redisNumber(),
                 "listpackex",
                 "hashtable");

@@ -1,6 +1,5 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.io.IOException;
@@ -10,7 +9,7 @@ public final class HashType extends CollectionType {
     public static final HashType TYPE = new HashType();
 
     private HashType() {
-        super(Kind.HASH, "hash", "a hash", FormatLevel.FIRST, 4, "listpack", "hashtable");
+        super(Kind.HASH, "hash", "a hash", 4, "listpack", "hashtable");
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.torc.store.types;
 
 import dev.torc.memory.PageHeap;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Record;
 import dev.torc.values.json.CborDocuments;
 import dev.torc.values.json.Document;
@@ -28,7 +27,7 @@ public final class JsonType extends OpaqueType {
     private static final int VERSION_CBOR = 4;
 
     private JsonType() {
-        super(Record.FIRST_OPAQUE, NAME, "a JSON document", FormatLevel.OPAQUE_VALUES, NAME, VERSION);
+        super(Record.FIRST_OPAQUE, NAME, "a JSON document", NAME, VERSION);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.io.IOException;
@@ -10,7 +9,7 @@ public final class ListType extends CollectionType {
     public static final ListType TYPE = new ListType();
 
     private ListType() {
-        super(Kind.LIST, "list", "a list", FormatLevel.FIRST, 1, "listpack", "quicklist");
+        super(Kind.LIST, "list", "a list", 1, "listpack", "quicklist");
     }
 
     @Override

@@ -26,9 +26,8 @@ public abstract non-sealed class OpaqueType extends ValueType {
      * @param moduleName the nine letters that name the type in RDB
      * @param moduleVersion the version of the encoding that {@link #save} writes
      */
-    protected OpaqueType(
-            int number, String name, String description, int formatLevel, String moduleName, int moduleVersion) {
-        super(number, name, description, formatLevel, REDIS_MODULE);
+    protected OpaqueType(int number, String name, String description, String moduleName, int moduleVersion) {
+        super(number, name, description, REDIS_MODULE);
         this.moduleName = moduleName;
         this.moduleVersion = moduleVersion;
     }

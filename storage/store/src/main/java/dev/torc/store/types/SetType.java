@@ -1,6 +1,5 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.io.IOException;
@@ -10,7 +9,7 @@ public final class SetType extends CollectionType {
     public static final SetType TYPE = new SetType();
 
     private SetType() {
-        super(Kind.SET, "set", "a set", FormatLevel.FIRST, 2, "listpack", "hashtable");
+        super(Kind.SET, "set", "a set", 2, "listpack", "hashtable");
     }
 
     @Override

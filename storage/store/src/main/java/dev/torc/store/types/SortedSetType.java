@@ -1,6 +1,5 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.io.IOException;
@@ -10,7 +9,7 @@ public final class SortedSetType extends CollectionType {
     public static final SortedSetType TYPE = new SortedSetType();
 
     private SortedSetType() {
-        super(Kind.SORTED_SET, "zset", "a sorted set", FormatLevel.FIRST, 3, "listpack", "skiplist");
+        super(Kind.SORTED_SET, "zset", "a sorted set", 3, "listpack", "skiplist");
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.stream.Entry;
@@ -14,14 +13,11 @@ import java.io.IOException;
 public final class StreamType extends CollectionType {
     public static final StreamType TYPE = new StreamType();
 
-    /** The words for a stream that {@linkplain dev.torc.values.stream.Rows#hasExtras needs format level 3}. */
-    public static final String WITH_EXTRAS = "a stream that XADD IDMP, XCFGSET, XNACK or XREADGROUP CLAIM has used";
-
     /** The words for what a server lacks if it has no XADD IDMP. */
     public static final String IDEMPOTENT_IDS = "the idempotent ids and settings of a stream";
 
     private StreamType() {
-        super(Kind.STREAM, "stream", "a stream", FormatLevel.STREAMS, 6, "stream", "stream");
+        super(Kind.STREAM, "stream", "a stream", 6, "stream", "stream");
     }
 
     @Override

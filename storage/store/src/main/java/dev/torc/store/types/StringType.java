@@ -1,7 +1,6 @@
 package dev.torc.store.types;
 
 import dev.torc.memory.MemoryRange;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Record;
 import java.io.IOException;
 
@@ -10,7 +9,7 @@ public final class StringType extends ValueType {
     public static final StringType TYPE = new StringType();
 
     private StringType() {
-        super(Record.STRING, "string", "a string", FormatLevel.FIRST, 0);
+        super(Record.STRING, "string", "a string", 0);
     }
 
     /** Writes the commands that build a string under a key that does not exist. */

@@ -1,9 +1,7 @@
 package dev.torc.store.types;
 
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Record;
 import dev.torc.values.Kind;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +15,12 @@ public abstract sealed class ValueType permits StringType, CollectionType, Opaqu
     private final int number;
     private final String name;
     private final String description;
-    private final int formatLevel;
     private final int redisNumber;
 
-    ValueType(int number, String name, String description, int formatLevel, int redisNumber) {
+    ValueType(int number, String name, String description, int redisNumber) {
         this.number = number;
         this.name = name;
         this.description = description;
-        this.formatLevel = formatLevel;
         this.redisNumber = redisNumber;
     }
 
@@ -55,14 +51,6 @@ public abstract sealed class ValueType permits StringType, CollectionType, Opaqu
         return null;
     }
 
-    /** Returns the first {@link FormatLevel} that can hold all types. */
-    public static int levelOfAll() {
-        return IntStream.iterate(Record.STRING, ValueType::exists, number -> number + 1)
-                .map(number -> of(number).formatLevel())
-                .max()
-                .orElseThrow();
-    }
-
     /** Returns the number that records and effects have for this type. */
     public int number() {
         return number;
@@ -76,11 +64,6 @@ public abstract sealed class ValueType permits StringType, CollectionType, Opaqu
     /** Returns the words for a value of this type in messages, such as {@code a stream}. */
     public String description() {
         return description;
-    }
-
-    /** Returns the first {@link FormatLevel} that can hold this type. */
-    public int formatLevel() {
-        return formatLevel;
     }
 
     /** Returns the number that Redis has for this type in memory. DEBUG DIGEST sums it up. */

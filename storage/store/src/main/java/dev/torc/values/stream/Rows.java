@@ -69,30 +69,6 @@ public final class Rows {
         return Numbers.get(number) >= 1 && Numbers.get(number) <= Producers.EXPIRY_MAX_MS;
     }
 
-    /** Returns whether a row belongs to producers or to a claim queue, which format level 2 does not have. */
-    public static boolean isExtra(long name, int nameLength, long value, int valueLength) {
-        int kind = nameLength == 0 ? Entry.KIND : Memory.getUnsignedByte(name);
-        return switch (kind) {
-            case StreamMeta.KIND -> numbers(value, value + valueLength, 11) != BAD;
-            case Group.KIND -> numbers(value, value + valueLength, 5) != BAD;
-            default -> kind >= Group.QUEUED && kind < Entry.KIND;
-        };
-    }
-
-    /** Returns whether a stream has a row that {@link #isExtra}. Its facts and groups tell that. */
-    public static boolean hasExtras(Collection rows) {
-        for (int i = 0; i < rows.count(); i++) {
-            long row = rows.entry(i);
-            if (isExtra(rows.name(row), rows.nameLength(row), rows.value(row), rows.valueLength(row))) {
-                return true;
-            }
-            if (rows.nameLength(row) == 0 || Memory.getUnsignedByte(rows.name(row)) > Group.KIND) {
-                break;
-            }
-        }
-        return false;
-    }
-
     private static boolean isNumberOfNames(int number) {
         return number >= 1 && number <= FieldNames.NUMBER_MAX;
     }

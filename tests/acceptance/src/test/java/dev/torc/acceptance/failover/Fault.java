@@ -2,7 +2,6 @@ package dev.torc.acceptance.failover;
 
 import dev.torc.acceptance.Build;
 import dev.torc.acceptance.TorcProcess;
-import dev.torc.peers.Directories;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -159,14 +158,13 @@ enum Fault {
             return REPLICA_CUT_FROM_PRIMARY.begin(at);
         }
     },
-    /** The replica goes back to the last release without local reads, and becomes the primary. */
+    /** The replica goes back to the last release, and becomes the primary. */
     OLDER_NODE {
         @Override
         Repair begin(Scene at) throws Exception {
             TorcProcess node = at.cluster.node(at.replica());
             node.kill();
-            Directories.delete(at.cluster.disk(at.replica()).path().resolve("appendonlydir"));
-            node.start(Build.FIFTH);
+            node.start(Build.SIXTH);
             at.cluster.awaitComplete();
             at.cluster.failOver(at.shard);
             return () -> node.launch(Build.TODAY);

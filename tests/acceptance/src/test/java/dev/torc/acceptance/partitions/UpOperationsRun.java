@@ -24,6 +24,7 @@ final class UpOperationsRun {
     enum Action {
         ADOPT,
         GROW,
+        UPGRADE_STOPPED,
         UPGRADE,
         STOP,
         STOP_ALL,
@@ -82,6 +83,7 @@ final class UpOperationsRun {
             switch (Action.valueOf(line)) {
                 case ADOPT -> adopt(one, two);
                 case GROW -> grow(one, two);
+                case UPGRADE_STOPPED -> upgradeStopped(one, two);
                 case UPGRADE -> upgrade();
                 case STOP -> stop(one, two);
                 case STOP_ALL -> stopAll();
@@ -143,6 +145,26 @@ final class UpOperationsRun {
         machines.awaitLine(two.getFirst(), "To grow its cluster, restart it with --peers");
         operator.stop(List.of(one));
         operator.start(one);
+    }
+
+    /** One machine is upgraded alone at first, which the others survive, and is told to stop them all. */
+    private void upgradeStopped(String one, List<String> two) throws Exception {
+        for (String host : peers) {
+            machines.start(host, "release/torc" + operator.up(host));
+        }
+        for (String host : peers) {
+            operator.write(host);
+        }
+        String status = "release/torc cluster status || true";
+        hosts.await("the old cluster is ok", () -> UpOperator.isOk(machines.run(one, status)));
+
+        operator.stop(List.of(one));
+        operator.start(one);
+        machines.awaitLine(one, "older than 1.2.0. Upgrade to 1.2.0 first, or stop all machines");
+        operator.write(two.getFirst());
+
+        operator.stop(peers);
+        start(peers);
     }
 
     private void upgrade() throws Exception {

@@ -57,6 +57,14 @@ class UpOperationsTest {
 
     @Nightly
     @Test
+    void aClusterOlderThan120IsUpgradedByStoppingAllMachines() throws Exception {
+        Build.assumeHistory();
+        link("release", Path.of(Build.FIFTH.command(List.of()).command().getFirst()));
+        run(List.of(Action.UPGRADE_STOPPED));
+    }
+
+    @Nightly
+    @Test
     void anUnlistedMachineRestoresWipedPeers() throws Exception {
         run(List.of(Action.ADOPT, Action.WIPE, Action.WIPE_PEERS));
     }

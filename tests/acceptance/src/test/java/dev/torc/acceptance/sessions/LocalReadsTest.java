@@ -7,8 +7,6 @@ import static dev.torc.acceptance.sessions.SessionsTest.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
@@ -16,7 +14,6 @@ import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.server.session.HeldReplies;
-import dev.torc.store.FormatLevel;
 import dev.torc.tier.FileDrive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -495,27 +492,6 @@ class LocalReadsTest {
             assertThat(await().until(() -> say(reader, "GET held"), reply -> !reply.equals("$-1")))
                     .isEqualTo("$1 1");
         }
-    }
-
-    @Test
-    void whileAnyNodeIsOlderAllReadsGoToThePrimary() {
-        OlderServers older = OlderServers.of(stateOf(cluster.primary()));
-        int level = FormatLevel.LOCAL_READS - 1;
-        primary.expect("SET", "o", "1");
-        try {
-            await().until(() -> {
-                older.nodes(new FormatLimit(level, "an older node"), level); // each new topology resets it
-                return replica.call("GET", "o").text().startsWith("ASK ") && count("read_lease_held") == 0;
-            });
-            assertThat(port.call("GET", "o").text()).isEqualTo("1");
-            primary.expect("SET", "older", "1");
-            assertThat(say(replica, "KEYS older"))
-                    .as("waits for a watermark instead")
-                    .endsWith("older");
-        } finally {
-            older.nodes(FormatLimit.NONE, FormatLevel.CURRENT);
-        }
-        awaitLocalRead("o", "1");
     }
 
     @Test

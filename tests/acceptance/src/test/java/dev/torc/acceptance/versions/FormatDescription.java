@@ -1,5 +1,6 @@
 package dev.torc.acceptance.versions;
 
+import dev.torc.acceptance.Build;
 import dev.torc.journal.BadFrameException;
 import dev.torc.journal.Effects;
 import dev.torc.journal.FrameCheck;
@@ -48,17 +49,17 @@ final class FormatDescription {
     static String ofToday(Path home) throws IOException, ReflectiveOperationException {
         Path folder = Files.createDirectories(home.resolve("described"));
         try (RunningServer server = RunningServer.plain(folder, "appendonly yes")) {
-            Sample.write(server.client()::call, FormatLevel.OPAQUE_VALUES - 1);
+            Sample.write(server.client()::call, Build.THIRD.level);
         }
         Path opaque = Files.createDirectories(home.resolve("described-opaque"));
         try (RunningServer server = RunningServer.plain(opaque, "appendonly yes")) {
-            Sample.writeOnly(server.client()::call, FormatLevel.OPAQUE_VALUES);
+            Sample.writeOnly(server.client()::call, Build.FOURTH.level);
         }
         FormatDescription formats = new FormatDescription();
         formats.journal(folder.resolve("appendonlydir"));
         formats.base(folder.resolve("appendonlydir"));
         formats.others();
-        formats.section("provisional mark", FormatLevel.PROVISIONAL_MARKS);
+        formats.section("provisional mark", Build.SIXTH.level);
         formats.line(HexFormat.of()
                 .formatHex(new Extension()
                         .provisionalMark(0x3BB_2CC3_D800L, 0x1A2_0000_1234L)
@@ -72,7 +73,7 @@ final class FormatDescription {
         for (Origin origin : Origin.values()) {
             formats.line(origin + " " + HexFormat.of().formatHex(Extension.toArray(origin.extension())));
         }
-        formats.section("opaque values", FormatLevel.OPAQUE_VALUES);
+        formats.section("opaque values", Build.FOURTH.level);
         formats.effects(opaque.resolve("appendonlydir"));
         return formats.text.toString();
     }

@@ -8,7 +8,6 @@ import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Directories;
 import dev.torc.peers.RespReply;
 import dev.torc.server.RunningServer;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
@@ -78,14 +77,14 @@ class GoldenFilesTest {
     private static void verify(RunningServer server, Build build) throws IOException {
         ask(server, "SELECT 1");
         Sample.verify(server.client()::call, build.level);
-        if (build.level >= FormatLevel.ANNOUNCED) {
+        if (build.level >= Build.THIRD.level) {
             assertThat(ask(server, "KEYS page:*"))
                     .as("keys around a waiting pattern")
                     .isEqualTo("page:after");
         }
         ask(server, "SELECT 0");
         Sample.verify(server.client()::call, build.level);
-        if (build.level >= FormatLevel.STREAMS) {
+        if (build.level >= Build.SECOND.level) {
             assertThat(ask(server, "XPENDING stream group")).isEqualTo("1 1-1 1-1 ann 1");
             assertThat(ask(server, "FCALL answer 0")).isEqualTo("42");
             verifyShared(server);
@@ -94,13 +93,13 @@ class GoldenFilesTest {
     }
 
     private static void verifyDefinitions(RunningServer server, Build build) {
-        if (build.level >= FormatLevel.SHIELD) {
+        if (build.level >= Build.FOURTH.level) {
             assertThat(ask(server, "SHIELD LIST"))
                     .contains(
                             "product:* source stored within 2000 strict 0",
                             "report:* source stored within 500 strict 1");
         }
-        if (build.level >= FormatLevel.SEARCH) {
+        if (build.level >= Build.FOURTH.level) {
             assertThat(ask(server, "FT._LIST DEFINITIONS"))
                     .isEqualTo("early PREFIX 1 doc: SCHEMA t TAG late PREFIX 1 doc: SCHEMA t TAG");
         }
@@ -126,7 +125,7 @@ class GoldenFilesTest {
             assertThat(ask(server, "EXISTS tagged"))
                     .as("a key whose tag was invalidated")
                     .isEqualTo("0");
-            if (build.level >= FormatLevel.ANNOUNCED) {
+            if (build.level >= Build.THIRD.level) {
                 assertThat(ask(server, "FCALL answer 0")).isEqualTo("42");
                 verifyDefinitions(server, build);
                 assertThat(ask(server, "AUTH shop secret")).isEqualTo("OK");

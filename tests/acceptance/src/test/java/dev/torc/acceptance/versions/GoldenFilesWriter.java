@@ -13,7 +13,6 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
-import dev.torc.store.FormatLevel;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
 import java.io.IOException;
@@ -52,10 +51,10 @@ class GoldenFilesWriter {
         Directories.delete(build.golden());
         Files.createDirectories(build.golden());
         writeServer(build);
-        if (build.level >= FormatLevel.FIRST) {
+        if (build.level >= Build.FIRST.level) {
             writeCluster(build);
         }
-        if (build.level >= FormatLevel.STREAMS) {
+        if (build.level >= Build.SECOND.level) {
             writeRelayRecords(build);
         }
         if (build == Build.TODAY) {
@@ -66,7 +65,7 @@ class GoldenFilesWriter {
 
     /** Puts the sample of database 0 into the base, and that of database 1 into the journal behind it. */
     private void writeServer(Build build) throws Exception {
-        boolean hasRegions = build.level >= FormatLevel.STREAMS;
+        boolean hasRegions = build.level >= Build.SECOND.level;
         try (TorcProcess server = TorcProcess.server(home, "server")) {
             if (hasRegions) {
                 server.with("--regions", "eu=1 us=2", "--region", "eu", "--region-replicate", "shared:*");
@@ -92,7 +91,7 @@ class GoldenFilesWriter {
                 }
                 client.expect("SELECT", "1");
                 Sample.write(client::call, build.level);
-                if (build.level >= FormatLevel.ANNOUNCED) {
+                if (build.level >= Build.THIRD.level) {
                     leavePatternWaiting(client);
                 }
                 client.expect("SAVE");
@@ -126,14 +125,14 @@ class GoldenFilesWriter {
     }
 
     private static void addRule(RespConnection client, Build build, String... words) {
-        if (build.level >= FormatLevel.SHIELD) {
+        if (build.level >= Build.FOURTH.level) {
             client.expect(
                     Stream.concat(Stream.of("SHIELD", "ADD"), Stream.of(words)).toArray(String[]::new));
         }
     }
 
     private static void addIndex(RespConnection client, Build build, String name) {
-        if (build.level >= FormatLevel.SEARCH) {
+        if (build.level >= Build.FOURTH.level) {
             client.expect("FT.CREATE", name, "PREFIX", "1", "doc:", "SCHEMA", "t", "TAG");
         }
     }
@@ -172,7 +171,7 @@ class GoldenFilesWriter {
     private void writeCluster(Build build) throws Exception {
         try (MixedCluster cluster = new MixedCluster(home, build)) {
             Sample.write(cluster::call, build.level);
-            if (build.level >= FormatLevel.ANNOUNCED) {
+            if (build.level >= Build.THIRD.level) {
                 try (RespConnection client = cluster.primary(0).connect()) {
                     client.expect("ACL", "SETUSER", "shop", "on", ">secret", "~shop:*", "+get");
                     client.expect("FUNCTION", "LOAD", LIBRARY);

@@ -1,6 +1,5 @@
 package dev.torc.acceptance.versions;
 
-import static dev.torc.acceptance.Build.FIRST;
 import static dev.torc.acceptance.Build.TODAY;
 import static dev.torc.acceptance.TorcProcess.HOST;
 import static dev.torc.acceptance.TorcProcess.await;
@@ -9,9 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.Build;
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
-import dev.torc.peers.Nightly;
-import dev.torc.peers.RespConnection;
-import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,9 +15,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Single servers of the releases meet today's servers and files. */
 @Large
@@ -51,9 +44,9 @@ class ReleasedServersTest {
                         && replica.info("master_repl_offset").equals(primary.info("master_repl_offset")));
     }
 
-    @ParameterizedTest
-    @MethodSource("dev.torc.acceptance.Build#releasesToRun")
-    void aReleaseFollowsTodaysPrimaryAndLeadsTodaysReplica(Build release) throws Exception {
+    @Test
+    void theLastReleaseFollowsTodaysPrimaryAndLeadsTodaysReplica() throws Exception {
+        Build release = Build.SIXTH;
         try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
                 TorcProcess old = TorcProcess.server(home, "old").start(release)) {
             follow(old, today);
@@ -73,8 +66,7 @@ class ReleasedServersTest {
             assertThat(old.call("FAILOVER").text()).isEqualTo("OK");
             await("today's server leads").until(() -> today.info("role").equals("master"));
             awaitFollows(old, today);
-            assertThat(today.call("XADD", "new", "1-1", "f", "v").text())
-                    .startsWith(release == FIRST ? "OLDNODE replica " + old.address() : "1-1");
+            assertThat(today.call("XADD", "new", "1-1", "f", "v").text()).isEqualTo("1-1");
             awaitFollows(old, today);
 
             old.start(release); // its own journal has what the link brought
@@ -112,198 +104,34 @@ class ReleasedServersTest {
         }
     }
 
-    @Nightly
-    @ParameterizedTest
-    @EnumSource(names = {"FIRST", "SECOND"})
-    void aReleaseCopiesAPatternThatSparesKeysAndFinishesIt(Build release) throws Exception {
+    @Test
+    void serversProxiesAndRelaysRefuseAnOlderReleaseAndGiveTheUpgradeStep() throws Exception {
+        String step = "older than 1.2.0. Upgrade to 1.2.0 first, or stop all machines";
         try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
-                TorcProcess old = TorcProcess.server(home, "old").start(release);
-                RespConnection client = today.connect()) {
-            client.expect("MSET", "page:old", "v", "user:1", "v");
-            client.expect("MULTI");
-            client.expect("INVALIDATE", "MATCH", "page:*");
-            for (int i = 0; i < 100; i++) {
-                client.expect("SET", "page:" + i, "later");
-            }
-            client.expect("CLIENT", "PAUSE", "600000", "WRITE"); // the walk waits
-            client.expect("EXEC");
+                TorcProcess old = TorcProcess.server(home, "old").start(Build.FIFTH);
+                TorcProcess proxy = new TorcProcess(home, "proxy");
+                TorcProcess relay = new TorcProcess(home, "relay")) {
+            today.call("SET", "own", "today");
+            old.call("SET", "own", "old");
 
-            follow(old, today);
-            assertThat(old.call("DBSIZE").text()).isEqualTo("102");
+            replicaOf(old, today);
+            await("the old replica is refused")
+                    .until(() -> old.info("master_link_problem").contains(step));
+            assertThat(today.log()).contains(step);
             old.call("REPLICAOF", "NO", "ONE");
+            replicaOf(today, old);
+            await("the old primary is refused")
+                    .until(() -> today.info("master_link_problem").contains(step));
+            assertThat(today.call("GET", "own").text()).isEqualTo("today");
+            assertThat(old.call("GET", "own").text()).isEqualTo("old");
 
-            await("the walk ends").until(() -> old.call("DBSIZE").text().equals("1"));
-            client.expect("CLIENT", "UNPAUSE");
+            proxy.with("proxy", "--bind", HOST, "--port", Integer.toString(proxy.port), "--server", old.address());
+            relay.with("relay", "--region", "eu", "--kafka", HOST + ":" + relay.port, "--server", old.address());
+            for (TorcProcess process : List.of(proxy, relay)) {
+                process.launch(TODAY);
+                assertThat(process.awaitExit()).isOne();
+                assertThat(process.log()).contains(old.address(), step);
+            }
         }
-    }
-
-    /** The question for the level needs no login, so it does not depend on the replica's password. */
-    @Nightly
-    @Test
-    void theSecondReleaseIsRecognizedBehindItsOwnPassword() throws Exception {
-        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
-                TorcProcess old = TorcProcess.server(home, "old", "--requirepass", "secret")) {
-            Sample.write(today::call, Build.SECOND.level);
-            old.launch(Build.SECOND, "--replicaof", HOST, Integer.toString(today.port));
-
-            await("the replica follows").until(() -> today.info("slave0").contains("state=online"));
-        }
-    }
-
-    @Nightly
-    @Test
-    void aReplicaThatCannotHoldTheDataKeepsItsOwn() throws Exception {
-        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
-                TorcProcess old = TorcProcess.server(home, "old").start(FIRST)) {
-            today.call("XADD", "stream", "1-1", "f", "v");
-            old.call("SET", "own", "1");
-            replicaOf(old, today);
-
-            await("a refusal").until(() -> old.info("master_link_problem").contains("cannot hold a stream"));
-            assertThat(old.call("GET", "own").text()).isEqualTo("1");
-            assertThat(today.call("XADD", "stream", "2-1", "f", "v").text()).isEqualTo("2-1");
-        }
-    }
-
-    @Nightly
-    @ParameterizedTest
-    @EnumSource(names = {"FIRST", "SECOND"})
-    void aReleaseRefusesTodaysJournalAndLoadsTodaysDump(Build release) throws Exception {
-        try (TorcProcess server = TorcProcess.server(home, "server").start(release)) {
-            server.call("SET", "before", "1");
-            server.start(TODAY);
-            Sample.write(server::call, release.level);
-            assertRefuses(server, release, "journal version 3");
-
-            server.start(TODAY);
-            server.call("BGREWRITEAOF");
-            await("a new base").until(() -> server.log().contains("Journal rewritten"));
-            assertRefuses(server, release, "no RDB file");
-
-            server.start(TODAY);
-            server.call("SAVE");
-            server.dropJournal();
-            server.start(release);
-            Sample.verify(server::call, release.level);
-            assertThat(server.call("GET", "before").text()).isEqualTo("1");
-        }
-    }
-
-    @Nightly
-    @Test
-    void theThirdReleaseOpensTodaysJournal() throws Exception {
-        try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
-            Sample.write(server::call, Build.THIRD.level);
-            server.start(Build.THIRD);
-
-            Sample.verify(server::call, Build.THIRD.level);
-        }
-    }
-
-    @Nightly
-    @Test
-    void theThirdReleaseRefusesFilesWithOpaqueValuesAndHarmsNone() throws Exception {
-        try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
-            Sample.write(server::call, TODAY.level);
-            assertRefuses(server, Build.THIRD, "(expected: one that this version knows)");
-            server.start(TODAY);
-            Sample.verify(server::call, TODAY.level);
-
-            server.call("BGREWRITEAOF");
-            await("a new base").until(() -> server.log().contains("Journal rewritten"));
-            assertRefuses(server, Build.THIRD, "(expected: one that this version knows)");
-            server.start(TODAY);
-            Sample.verify(server::call, TODAY.level);
-
-            server.call("SAVE");
-            server.dropJournal();
-            assertRefuses(server, Build.THIRD, "'document' (a value of the module ReJSON-RL)");
-        }
-    }
-
-    @Nightly
-    @Test
-    void theThirdReleaseNeverGetsAnOpaqueValue() throws Exception {
-        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
-                TorcProcess old = TorcProcess.server(home, "old").start(Build.THIRD)) {
-            today.call("JSON.SET", "document", "$", "[1]");
-            String payload = today.call("DUMP", "document").text();
-            String effect =
-                    today.call("ENTRY", "GET", "document").items().getFirst().text();
-            assertThat(old.call("RESTORE", "k", "0", payload).text()).startsWith("ERR Bad data format");
-            assertThat(old.call("ENTRY", "APPLY", "k", effect).text()).startsWith("ERR bad effects");
-
-            replicaOf(old, today);
-            await("a refusal").until(() -> old.info("master_link_problem").contains("cannot hold a JSON document"));
-            today.call("DEL", "document");
-            awaitFollows(old, today);
-
-            assertThat(List.of(
-                            today.call("JSON.SET", "k", "$", "1"),
-                            today.call("BF.ADD", "k", "item"),
-                            today.call("RESTORE", "k", "0", payload),
-                            today.call("ENTRY", "APPLY", "k", effect)))
-                    .extracting(RespReply::text)
-                    .allMatch(text -> text.startsWith("OLDNODE ") && text.contains("format level 3 (expected: 4;"));
-        }
-    }
-
-    @Nightly
-    @Test
-    void theFirstReleaseRefusesADumpWithWhatItCannotHold() throws Exception {
-        try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
-            Sample.write(server::call, TODAY.level);
-            server.call("SAVE");
-            server.dropJournal();
-
-            assertRefuses(server, FIRST, "dump.rdb");
-        }
-    }
-
-    @Nightly
-    @Test
-    void aReleasedRegionTakesTodaysCounts() throws Exception {
-        try (TorcProcess today = region("eu").start(TODAY);
-                TorcProcess old = region("us").start(Build.SECOND)) {
-            today.call("HINCRBY", "hash", "f", "5");
-            today.call("ZINCRBY", "scores", "1.5", "m");
-            today.call("INCRBYFLOAT", "fraction", "0.25");
-            today.call("HSET", "gone", "f", "v");
-            tell(today, old, "hash", "scores", "fraction", "gone");
-            today.call("HDEL", "gone", "f");
-            tell(today, old, "gone");
-
-            assertThat(old.call("HGETALL", "hash").items())
-                    .extracting(RespReply::text)
-                    .containsExactly("f", "5");
-            assertThat(old.call("ZCARD", "scores").text()).isEqualTo("1");
-            assertThat(old.call("ZSCORE", "scores", "m").text()).isEqualTo("1.5");
-            assertThat(old.call("GET", "fraction").text()).isEqualTo("0.25");
-            assertThat(old.call("EXISTS", "gone").text()).isEqualTo("0");
-
-            old.call("HINCRBY", "hash", "f", "2");
-            tell(old, today, "hash");
-            assertThat(today.call("HGET", "hash", "f").text()).isEqualTo("7");
-        }
-    }
-
-    private TorcProcess region(String name) throws IOException {
-        return TorcProcess.server(home, name, "--regions", "eu=1 us=2", "--region", name, "--region-replicate", "*");
-    }
-
-    private static void tell(TorcProcess from, TorcProcess to, String... keys) throws IOException {
-        for (String key : keys) {
-            String event =
-                    from.call("REGION", "CHANGED", key).items().getFirst().text();
-            assertThat(to.call("REGION", "MERGE", key, event).items().getFirst().text())
-                    .as(key)
-                    .isEqualTo("1");
-        }
-    }
-
-    private static void assertRefuses(TorcProcess server, Build release, String reason) throws Exception {
-        server.launch(release);
-        assertThat(server.awaitExit()).isNotZero();
-        assertThat(server.log()).contains(reason);
     }
 }

@@ -2,9 +2,9 @@ package dev.torc.acceptance.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
 import dev.torc.peers.RespReply;
 import dev.torc.server.RunningServer;
-import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -71,7 +71,7 @@ final class Sample {
         for (int each = 0; each <= level; each++) {
             writeOnly(server, each);
         }
-        if (level >= FormatLevel.FIRST) {
+        if (level >= Build.FIRST.level) {
             writeWithLease(server, "leased");
         }
     }
@@ -100,7 +100,7 @@ final class Sample {
                         .isEqualTo(part.reply);
             }
         }
-        if (level >= FormatLevel.FIRST) {
+        if (level >= Build.FIRST.level) {
             assertThat(server.call("GET", "leased").text()).isEqualTo("loaded");
         }
     }

@@ -16,7 +16,6 @@ public final class CommandSpec {
     private final long flags;
     private final long traits;
     private final int categories;
-    private final String makes;
     private final List<String> databases;
     private final @Nullable EventSpec event;
     private final List<String> tips;
@@ -38,7 +37,6 @@ public final class CommandSpec {
         this.name = fullName.substring(fullName.indexOf('|') + 1);
         this.arity = block.arity;
         this.traits = block.traits;
-        this.makes = block.makes;
         this.databases = block.databases;
         this.event = block.event;
         this.tips = List.copyOf(block.tips);
@@ -96,11 +94,6 @@ public final class CommandSpec {
 
     public boolean has(Trait trait) {
         return (traits & trait.bit()) != 0;
-    }
-
-    /** Returns the name that TYPE gives to the opaque value which the command may create, or an empty text. */
-    public String makes() {
-        return makes;
     }
 
     /** Whether the command begins or ends subscriptions. */

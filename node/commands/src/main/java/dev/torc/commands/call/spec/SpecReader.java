@@ -80,7 +80,6 @@ final class SpecReader {
         long flags;
         long traits;
         int categories;
-        String makes = "";
         List<String> databases = List.of();
 
         @Nullable EventSpec event;
@@ -114,7 +113,6 @@ final class SpecReader {
                             block.traits |= Trait.bitOf(trait);
                         }
                     }
-                    case "makes" -> block.makes = lines.rest();
                     case "databases" -> block.databases = List.of(words(lines.rest()));
                     case "event" -> block.event = EventSpec.parse(words(lines.rest()));
                     case "tips" -> block.tips = List.of(words(lines.rest()));

@@ -33,19 +33,9 @@ public enum Trait {
     /** The command ends values that it does not name. By default its reply waits for replicas. */
     INVALIDATES,
 
-    /** The command may create a stream, which servers of format level 1 cannot hold. */
-    MAKES_STREAM,
-    /** The command may create a hash whose fields expire, which servers of format level 1 cannot hold. */
+    /** The command may create a hash whose fields expire. */
     MAKES_EXPIRING_HASH,
-    /** The command may create a library of functions, which servers of format level 1 cannot hold. */
-    MAKES_LIBRARY,
-    /** The command invalidates families of tags, which servers below format level 3 cannot repeat. */
-    ENDS_TAG_FAMILIES,
-    /** The command adds a rule of the shield, which servers below format level 4 do not obey. */
-    MAKES_SHIELD_RULE,
-    /** The command defines a search index, which servers below format level 4 do not build. */
-    MAKES_INDEX,
-    /** The command changes users. Nodes of format level 1 cannot hold a cluster's users. */
+    /** The command changes users. */
     CHANGES_USERS,
     /** The command's third argument is a payload of DUMP, which may be of any type. */
     HAS_PAYLOAD,

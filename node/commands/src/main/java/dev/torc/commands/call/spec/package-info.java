@@ -17,7 +17,6 @@
  *   tips nondeterministic_output     passed on as they stand
  *   key index 1 range 0 1 0 RW ...   {@link dev.torc.commands.call.spec.KeySpec}: begin_search, find_keys, flags
  *   traits no_values                 {@link dev.torc.commands.call.spec.Trait}
- *   makes ReJSON-RL                  the opaque type that it may create, which older servers cannot hold
  *   databases 2 db                   arguments that name databases: by position, or behind a keyword
  *   event stores string set          {@link dev.torc.commands.call.spec.EventSpec}
  *   docs                             all below is read only when somebody asks for documentation

@@ -2,7 +2,6 @@ package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.snapshot.rdb.CollectionReader;
@@ -23,7 +22,6 @@ import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
-import dev.torc.values.stream.Rows;
 import org.jspecify.annotations.Nullable;
 
 /** DUMP and RESTORE: values in the format of RDB files. */
@@ -169,10 +167,6 @@ final class Dumps {
                 CollectionBuffer value = call.build(new Collection[0], entries, none -> collection(call, reader));
                 if (value == null) {
                     return;
-                }
-                String tooNew = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
-                if (tooNew != null && reader.type() == Record.STREAM && Rows.hasExtras(value.collection())) {
-                    throw new CommandException(tooNew);
                 }
                 store(call, value, 0, 0, reader, options);
             }

@@ -4,8 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.MemoryNeed;
 import dev.torc.commands.data.string.StringCommands;
-import dev.torc.commands.feature.formats.OlderServers;
-import dev.torc.journal.Downgrade;
 import dev.torc.journal.Effects;
 import dev.torc.journal.EntryCheck;
 import dev.torc.journal.EntryPieces;
@@ -134,10 +132,6 @@ final class Entries {
                 }
                 type = effect.type();
                 check.check(effect);
-                String tooNew = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
-                if (tooNew != null && Downgrade.hasStreamExtras(effect)) {
-                    throw new CommandException(tooNew);
-                }
                 if (endOfRange(effect) > StringCommands.maxLength(call)) {
                     throw new IllegalArgumentException(
                             "string of " + endOfRange(effect) + " bytes (expected: within proto-max-bulk-len)");

@@ -60,9 +60,6 @@ final class GroupReading implements KeyWaiter {
     private boolean run(Call call) {
         Collection[] rows = new Collection[options.keys];
         Stream stream = openAll(call, rows);
-        if (options.claims()) {
-            StreamCommands.checkExtras(call);
-        }
         int found = 0;
         long firstDueMs = Long.MAX_VALUE;
         long begin = call.reply().beginDeferred();

@@ -55,7 +55,6 @@ final class Idempotency {
         if (durationS == 0 && maxSize == 0) {
             throw new CommandException(StreamErrors.XCFGSET_WITHOUT_OPTION);
         }
-        StreamCommands.checkExtras(call);
         Window before = window(call, stream);
         Window after =
                 new Window(durationS == 0 ? before.durationS() : durationS, maxSize == 0 ? before.maxSize() : maxSize);
@@ -93,7 +92,6 @@ final class Idempotency {
         if (!stream.contains(id)) {
             throw new CommandException(StreamErrors.NO_SUCH_ENTRY);
         }
-        StreamCommands.checkExtras(call);
         Producers producers = stream.producers();
         long producer = producer(call, stream, PRODUCER);
         StreamId known = producers.entryOf(producer, call.address(MESSAGE), call.length(MESSAGE), call.nowMs());

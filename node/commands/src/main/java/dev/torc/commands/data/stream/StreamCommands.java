@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Options;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.DataTypeSettings;
 import dev.torc.store.Partition.Access;
@@ -58,14 +57,6 @@ public final class StreamCommands {
     static void create(Call call, Stream stream) {
         if (!stream.exists()) {
             stream.create(Idempotency.configured(call));
-        }
-    }
-
-    /** Checks that no older server is in the way of a stream's producers or claim queue. */
-    static void checkExtras(Call call) {
-        String refusal = OlderServers.of(call.server()).limit().refusalOfStreamExtras();
-        if (refusal != null) {
-            throw new CommandException(refusal);
         }
     }
 

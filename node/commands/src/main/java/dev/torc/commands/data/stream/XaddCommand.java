@@ -33,9 +33,6 @@ final class XaddCommand {
             throw new CommandException(StreamErrors.STREAM_ID_ZERO);
         }
         Stream stream = StreamCommands.write(call);
-        if (options.producer != 0) {
-            StreamCommands.checkExtras(call);
-        }
         if (!stream.exists() && options.onlyIfThere) {
             call.reply().nullValue();
             return;

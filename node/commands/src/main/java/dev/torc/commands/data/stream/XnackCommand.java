@@ -43,7 +43,6 @@ final class XnackCommand {
         XnackCommand command = new XnackCommand(Options.oneOf(call, MODE, Mode.values(), StreamErrors.BAD_XNACK_MODE));
         command.read(call);
         List<StreamId> ids = Ids.all(call, command.firstId, command.endOfIds);
-        StreamCommands.checkExtras(call);
         call.reply().integer(command.run(call, stream, ids));
     }
 

@@ -22,8 +22,8 @@ final class CachingErrors {
     static final ErrorReply NOT_DELETED_YET = ErrorReply.of(
             "STALE INVALIDATE MATCH has outdated a key, which cannot be deleted while writes are paused or refused");
 
-    static final ErrorReply NO_ROOM_FOR_PATTERN = ErrorReply.of(
-            "ERR no room for another pattern (expected: fewer functions, or no server of an older version)");
+    static final ErrorReply NO_ROOM_FOR_PATTERN =
+            ErrorReply.of("ERR no room for another pattern (expected: fewer functions)");
 
     static final ErrorReply TOO_MANY_PATTERNS =
             ErrorReply.of("ERR 100 patterns are waiting already. INVALIDATE STATUS shows them.");

@@ -20,7 +20,6 @@ import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.SparedKeys;
 import dev.torc.store.notes.SparedNotes;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -61,10 +60,6 @@ public final class PatternInvalidations implements WaitingPatterns {
     /** How far the walk for a pattern is. */
     public record Progress(int db, byte[] pattern, int percent, long deleted) {}
 
-    public record Pattern(int db, byte[] text) {}
-
-    private record Ended(Pattern pattern, long atMs) {}
-
     /** The walks for one list of notes. */
     private record Waiting(List<Notes.Note> notes, List<PatternWalk> walks) {}
 
@@ -95,9 +90,6 @@ public final class PatternInvalidations implements WaitingPatterns {
     private final Logger log;
     private final PatternSenders senders = new PatternSenders();
     private volatile Waiting known = NONE;
-
-    /** The patterns that ended last. Guarded by itself. */
-    private final ArrayDeque<Ended> ended = new ArrayDeque<>();
 
     private PatternInvalidations(ServerState server) {
         this.server = server;
@@ -292,16 +284,6 @@ public final class PatternInvalidations implements WaitingPatterns {
         deletion = to;
     }
 
-    /** Returns the patterns that wait, and those that ended after a time. */
-    public List<Pattern> since(long ms) {
-        List<Pattern> patterns = new ArrayList<>();
-        synchronized (ended) {
-            ended.stream().filter(each -> each.atMs >= ms).forEach(each -> patterns.add(each.pattern));
-        }
-        keyspace.notes().of(WORD).forEach(note -> patterns.add(new Pattern(note.db(), PatternWalk.patternOf(note))));
-        return patterns;
-    }
-
     public List<Progress> progress() {
         return walks().stream()
                 .map(walk -> new Progress(
@@ -335,7 +317,7 @@ public final class PatternInvalidations implements WaitingPatterns {
         if (walk.cursor == 0) {
             walk.isInStamps = !walk.isInStamps && walk.note.db() == 0 && keyspace.size(keyspace.hidden()) > 0;
             if (!walk.isInStamps) {
-                end(walk, nowMs);
+                end(walk);
             }
         }
         return true;
@@ -389,7 +371,7 @@ public final class PatternInvalidations implements WaitingPatterns {
         return walk.spared.equals(keyspace.notes().spared().byPattern().get(walk.note));
     }
 
-    private void end(PatternWalk walk, long nowMs) {
+    private void end(PatternWalk walk) {
         keyspace.lockAll();
         try {
             if (walk.isIncomplete || !isWaiting(walk)) {
@@ -398,12 +380,6 @@ public final class PatternInvalidations implements WaitingPatterns {
             keyspace.note(walk.note.db(), walk.note.text(), 0);
         } finally {
             keyspace.unlockAll();
-        }
-        synchronized (ended) {
-            ended.add(new Ended(new Pattern(walk.note.db(), walk.pattern), nowMs));
-            if (ended.size() > PatternSenders.PATTERNS_MAX) {
-                ended.remove();
-            }
         }
     }
 }

@@ -8,9 +8,7 @@ import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.settings.BooleanSetting;
-import dev.torc.store.FormatLevel;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -135,9 +133,9 @@ public final class LocalReads {
         client.states().set(ACCEPTS_STALE, null);
     }
 
-    /** Whether this node, as a primary, should grant leases. An older successor would not outwait them. */
+    /** Whether this node, as a primary, should grant leases. */
     public boolean isWanted() {
-        return setting.isOn() && OlderServers.of(server).limit().level() >= FormatLevel.LOCAL_READS;
+        return setting.isOn();
     }
 
     /** Begins to track a link on which the primary announces leases; null if it does not, or this node leads. */
@@ -185,9 +183,6 @@ public final class LocalReads {
 
     /** Returns why this replica holds no lease, as far as it can tell. */
     public String whyNoLease() {
-        if (OlderServers.of(server).limit().level() < FormatLevel.LOCAL_READS) {
-            return "a node runs an older version";
-        }
         return copy == null
                 ? "its primary is unreachable or has local-reads off"
                 : "it has lagged, slots are moving, or a client runs MONITOR";

@@ -12,7 +12,7 @@ import dev.torc.store.hashing.Key;
 
 /**
  * REGION MATCH pattern time slots cursor origin: follows another region's INVALIDATE MATCH, in a {@link SlotWalk}. For
- * a single slot the reply is only the cursor, which is 0 at the end. Relays of format level 3 ask in this way.
+ * a single slot the reply is only the cursor, which is 0 at the end.
  */
 final class MatchCommand implements SlotWalk.Work {
     private final Call call;

@@ -5,14 +5,11 @@ import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.ChangeResult;
 import dev.torc.commands.call.environment.ChangeResult.Failure;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
-import dev.torc.store.FormatLevel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,7 +32,7 @@ final class FunctionCommands {
         if (isTaken && (!ClusterChange.isNeeded(call.server()) || !call.showsCluster())) {
             throw new CommandException(exists); // Redis says so before it looks at the code
         }
-        Library library = loadForAllServers(call, source);
+        Library library = ScriptMachine.of(call).load(source);
         change(call, draft -> {
             if (!replaces && draft.isInTheWay(library)) {
                 throw new CommandException(exists);
@@ -43,16 +40,6 @@ final class FunctionCommands {
             draft.put(library);
             return new ChangeResult.Name(name);
         });
-    }
-
-    /** Loads a library, unless it would fail on an older replica or node. */
-    private static Library loadForAllServers(Call call, String source) {
-        Library library = ScriptMachine.of(call).load(source);
-        FormatLimit limit = OlderServers.of(call.server()).limit();
-        if (library.usesServer() && limit.level() < FormatLevel.SERVER_LIBRARY) {
-            throw new CommandException(limit.refusal("a library that uses 'server'", FormatLevel.SERVER_LIBRARY));
-        }
-        return library;
     }
 
     /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
@@ -183,7 +170,7 @@ final class FunctionCommands {
         try {
             List<Library> added = new ArrayList<>();
             for (String text : DumpPayload.functions(call.address(2), call.length(2))) {
-                added.add(loadForAllServers(call, text));
+                added.add(ScriptMachine.of(call).load(text));
             }
             change(call, draft -> {
                 if (flushes) {

@@ -87,7 +87,7 @@ public final class Libraries {
         } catch (CommandException e) {
             // The library was valid when it was added, perhaps in another version of Torc.
             server.log().error("Cannot load a function library: {}", e.reply());
-            return new Library(nameIn(source), source, Map.of(), false);
+            return new Library(nameIn(source), source, Map.of());
         }
     }
 

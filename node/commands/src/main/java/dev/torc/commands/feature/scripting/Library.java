@@ -30,9 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the script as it was sent, with one character for each byte
  * @param functions the functions that the script has registered
- * @param usesServer whether the text names Valkey's global variable {@code server}
  */
-record Library(String name, String source, Map<String, Function> functions, boolean usesServer) {
+record Library(String name, String source, Map<String, Function> functions) {
 
     private static final Pattern NAME = Pattern.compile("\\w+", Pattern.UNICODE_CASE);
     private static final String WRONG_NAME =
@@ -70,9 +69,8 @@ record Library(String name, String source, Map<String, Function> functions, bool
             throw new CommandException("ERR No functions registered");
         }
         environment.setMetatable(lookingUpIn(sandbox.globals()));
-        FunctionBody text = Objects.requireNonNull(tree.get());
-        findKeyUse(text, functions, server);
-        return new Library(name, source, functions, text.globals().contains(ServerLibrary.NAME));
+        findKeyUse(Objects.requireNonNull(tree.get()), functions, server);
+        return new Library(name, source, functions);
     }
 
     /** Marks the functions that need only the locks of their keys. */

@@ -11,15 +11,12 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.protocol.text.QuotedWords;
 import dev.torc.settings.ClusterScope;
 import dev.torc.settings.InvalidValueException;
 import dev.torc.settings.Setting;
 import dev.torc.settings.Settings;
-import dev.torc.store.FormatLevel;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,11 +74,6 @@ public final class StoredSettings {
     }
 
     private ChangeResult edit(Map<String, Optional<String>> values, Map<Subject, String> changes) {
-        FormatLimit limit = OlderServers.of(server).limit();
-        if (limit.level() < FormatLevel.CLUSTER_SETTINGS
-                && values.values().stream().anyMatch(Optional::isPresent)) {
-            return new Failure(limit.refusal("cluster-wide settings", FormatLevel.CLUSTER_SETTINGS));
-        }
         try {
             Settings next = server.settings().overrides.preview(values);
             String revision = Long.toHexString(server.random().getAsLong());

@@ -2,10 +2,8 @@ package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.ProvisionalMark;
@@ -91,8 +89,7 @@ public final class ProvisionalExpiry {
 
     /** Returns an extension with the right mark. The mark replaces a FRESH time that the value will not live to see. */
     private static long marked(Call call, long extension, long freshMs, long clientMs, long realMs) {
-        boolean needsMark =
-                clientMs != realMs && OlderServers.of(call.server()).limit().level() >= FormatLevel.PROVISIONAL_MARKS;
+        boolean needsMark = clientMs != realMs;
         if (!needsMark && !ProvisionalMark.isIn(extension)) {
             return extension;
         }

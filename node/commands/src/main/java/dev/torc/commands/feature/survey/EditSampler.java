@@ -35,7 +35,8 @@ public final class EditSampler {
     private static final Set<String> EDITS =
             Set.of("incr", "incrby", "incrbyfloat", "increx", "decr", "decrby", "append", "setrange", "getdel");
     private static final Set<String> EDITED_GROUPS = Set.of("bitmap", "hyperloglog");
-    private static final Set<String> OTHER_TYPES = Set.of("hash", "list", "set", "sorted-set", "geo", "stream");
+    private static final Set<String> OTHER_TYPES =
+            Set.of("hash", "list", "set", "sorted-set", "geo", "stream", "bloom");
 
     private final Call call;
 
@@ -82,8 +83,7 @@ public final class EditSampler {
         signs = Arrays.copyOf(signs, size);
         isKnown[spec.index()] = true;
         boolean edits = EDITS.contains(spec.name()) || EDITED_GROUPS.contains(spec.group());
-        boolean isOther = OTHER_TYPES.contains(spec.group())
-                || !spec.makes().isEmpty() && !spec.group().equals("json");
+        boolean isOther = OTHER_TYPES.contains(spec.group());
         signs[spec.index()] = edits ? KindCounter.EDITS : isOther ? KindCounter.OTHER_TYPES : null;
     }
 

@@ -6,11 +6,8 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.events.KeyWatch;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.KeyGuard;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
@@ -278,15 +275,6 @@ class BloomCommandsTest {
 
         assertThat(((FakeConnection) listener.connection()).pushed().lines().filter(line -> line.startsWith("bloom")))
                 .containsExactly("bloom.reserve", "bloom.add", "bloom.add", "bloom.add");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"bf.reserve k 0.01 9", "bf.add k a", "bf.madd k a", "bf.insert k items a"})
-    void noFilterIsMadeWhileAnOlderReplicaFollows(String command) {
-        OlderServers.of(commands.server()).replicas(new FormatLimit(FormatLevel.OPAQUE_VALUES - 1, "a replica"));
-
-        assertThat(run(command)).startsWith("-OLDNODE a replica").contains("cannot hold a Bloom filter");
-        assertThat(run("bf.exists k a")).isEqualTo(":0");
     }
 
     @Test

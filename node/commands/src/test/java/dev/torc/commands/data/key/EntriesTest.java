@@ -7,8 +7,6 @@ import com.sun.management.ThreadMXBean;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.set.SetCommands;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -241,15 +239,6 @@ class EntriesTest {
     void aStringThatWouldNotFitIntoMemoryIsRefused() {
         target.commands.keyspace().memory().maxmemory(8 << 20);
         assertThat(target.apply("k", source.effectsOf("setrange k 20000000 x"))).startsWith("-OOM");
-    }
-
-    @Test
-    void aStreamIsRefusedWhileAnOlderServerCouldNotHoldIt() {
-        OlderServers.of(target.commands.server()).replicas(new FormatLimit(1, "a replica"));
-        assertThat(target.apply("s", source.effectsOf("xadd s 1-1 f v")))
-                .startsWith("-OLDNODE")
-                .contains("a stream");
-        assertThat(target.apply("k", source.effectsOf("set k v"))).isEqualTo(OK);
     }
 
     @Test

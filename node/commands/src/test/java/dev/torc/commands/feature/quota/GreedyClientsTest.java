@@ -10,11 +10,8 @@ import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.events.KeyWatch;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Partition;
 import dev.torc.store.notes.Notes;
 import java.util.ArrayList;
@@ -433,15 +430,6 @@ class GreedyClientsTest {
         loadAllLibraries();
 
         assertThat(commands.run("invalidate", "match", "k*")).contains("OK");
-    }
-
-    @Test
-    void aPatternForWhichAnOlderReplicaHasNoRoomGetsTheReason() {
-        loadAllLibraries();
-        OlderServers.of(commands.server()).replicas(new FormatLimit(FormatLevel.ANNOUNCED, "a replica"));
-
-        assertThat(commands.run("invalidate", "match", "k*")).contains("fewer functions");
-        assertThat(info("rejected_patterns")).isEqualTo(1);
     }
 
     @Test

@@ -7,8 +7,6 @@ import dev.torc.commands.FakeConnection;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.events.KeyWatch;
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.peers.Large;
 import dev.torc.search.index.Scope;
 import dev.torc.search.schema.Deadline;
@@ -85,9 +83,7 @@ class IndexCommandsTest {
         assertThat(run("FT.CREATE idx SCHEMA n NOSUCH")).startsWith("-");
         run("SELECT 1");
         assertThat(run(CREATE)).isEqualTo("-Cannot create index on db != 0");
-        OlderServers.of(commands.server()).nodes(new FormatLimit(3, "node old"), 3);
         run("SELECT 0");
-        assertThat(run(CREATE)).startsWith("-OLDNODE ").contains("a search index");
 
         assertThat(run("FT._LIST")).isEqualTo("*0");
         assertThat(StoredIndexes.of(commands.server()).searchIfUsed()).isNull();

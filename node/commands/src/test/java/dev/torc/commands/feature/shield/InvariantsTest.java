@@ -4,10 +4,7 @@ import static dev.torc.commands.feature.shield.ShieldedServer.MISS;
 import static dev.torc.commands.feature.shield.ShieldedServer.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.shield.ShieldedServer.Connection;
-import dev.torc.store.FormatLevel;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -563,15 +560,6 @@ class InvariantsTest {
     void aDistantFreshTimeIsNoMark() {
         assertThat(server.run("A set q:1 v fresh " + (5L << 60) + "; A memcached q:1 mg_q:1"))
                 .isEqualTo("HD");
-    }
-
-    @Test
-    void besideAnOlderServerTheDeadlineIsAPlainTtl() {
-        OlderServers.of(server.commands.server())
-                .replicas(new FormatLimit(FormatLevel.PROVISIONAL_MARKS - 1, "replica old"));
-        assertThat(server.run("B del p:1; A get p:1; A set p:1 v ex 600; A persist p:1; A pttl p:1"))
-                .isEqualTo(":2000");
-        assertThat(server.run("2001; A get p:1; A set p:1 v ex 600; A ttl p:1")).isEqualTo(":600");
     }
 
     @ParameterizedTest

@@ -4,9 +4,6 @@ import static dev.torc.commands.feature.shield.ShieldedServer.MISS;
 import static dev.torc.commands.feature.shield.ShieldedServer.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.feature.formats.FormatLimit;
-import dev.torc.commands.feature.formats.OlderServers;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.notes.Notes;
 import java.util.List;
@@ -157,15 +154,5 @@ class RulesTest {
         }
         assertThat(admin.send("shield help")).contains("ADD", "WITHIN", "REMOVE");
         assertThat(rules()).isEmpty();
-    }
-
-    @Test
-    void besideAnOlderReplicaRulesCanOnlyBeRemoved() {
-        admin.send("shield add p:*");
-        OlderServers.of(server.commands.server()).replicas(new FormatLimit(FormatLevel.ANNOUNCED, "replica old"));
-        assertThat(admin.send("shield add q:*"))
-                .startsWith("-OLDNODE replica old")
-                .contains("a rule of the shield");
-        assertThat(admin.send("shield remove p:*")).isEqualTo(":1");
     }
 }
