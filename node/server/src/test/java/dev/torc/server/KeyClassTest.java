@@ -68,6 +68,7 @@ class KeyClassTest {
     @CsvSource(delimiter = '|', textBlock = """
             set k v                                              | cache-entry
             set k 123                                            | cache-entry
+            mc ms k 1 v                                          | cache-entry
             setex k 100 v                                        | cache-entry
             mset k 1                                             | cache-entry
             set k BIG nx                                         | cache-entry

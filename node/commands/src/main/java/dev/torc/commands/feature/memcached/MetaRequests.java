@@ -139,7 +139,7 @@ final class MetaRequests {
         MetaFlags flags = x.request.flags();
         x.count(Counter.CMD_META);
         x.count(Counter.CMD_SET);
-        char mode = Character.toUpperCase(flags.mode());
+        char mode = flags.has('M') ? Character.toUpperCase(flags.mode()) : 'S';
         if (flags.has('M') && (flags.mode() != mode || "EARPS".indexOf(mode) < 0)) {
             x.answer.send(line("CLIENT_ERROR invalid mode for ms M token"));
             return;
