@@ -65,6 +65,11 @@ class ReplayTest {
                 String[] words = command(random, origin.nowMs());
                 ungrouped = 0;
                 String reply = origin.run(words);
+                if (origin.client().postponed()) { // a write to a full server waits for flushed memory
+                    origin.keyspace().freeDiscarded();
+                    origin.client().resumed();
+                    reply = origin.run(words);
+                }
                 assertThat(reply)
                         .as("seed %d, command %d: %s", seed, i, String.join(" ", words))
                         .doesNotContain("internal error");
