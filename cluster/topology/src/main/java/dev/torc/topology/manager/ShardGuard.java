@@ -342,7 +342,8 @@ final class ShardGuard {
             return request == null || state == State.HEALTHY;
         }
         boolean timedOut = handoverSinceNanos != 0 && now - handoverSinceNanos > timing.nodeTimeoutNanos();
-        return timedOut || shard.primary().equals(request.node());
+        // A shard has one request at a time, so this one would block the operator's decision.
+        return timedOut || state == State.REVIEW || shard.primary().equals(request.node());
     }
 
     private void enter(State next, Lease lease) {

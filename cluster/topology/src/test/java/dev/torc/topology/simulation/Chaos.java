@@ -70,7 +70,7 @@ final class Chaos {
         world.heal();
         if (world.hasLostDisk || !world.confirmsWrites) {
             // Only then may a shard need an operator although all of its nodes run.
-            world.run(12 * world.timing.nodeTimeoutNanos());
+            world.run(world.loadingNanos() + 12 * world.timing.nodeTimeoutNanos());
             world.continueWaitingShards();
         }
         world.useAllNodes();

@@ -68,6 +68,21 @@ class SuccessorTest {
     }
 
     @Test
+    void aRequestedFailoverWithoutASuccessorDoesNotBlockTheDecision() {
+        play(1, (world, primary, replicas) -> {
+            makeStale(world, primary, replicas.getFirst());
+            world.kill(primary);
+            world.run(5 * SECOND);
+            world.request(SHARD, new Request(Request.Kind.FAILOVER, ""));
+            awaitReview(world);
+            world.run(SECOND);
+
+            world.request(SHARD, new Request(Request.Kind.CONTINUE, ""));
+            world.awaitConfirmedWrite(10 * SECOND);
+        });
+    }
+
+    @Test
     void onlyFillsAreAcknowledgedDuringAStall() {
         play(1, (world, primary, replicas) -> {
             cut(world, primary, replicas);

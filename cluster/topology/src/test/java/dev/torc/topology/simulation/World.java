@@ -660,11 +660,15 @@ final class World {
         await("a confirmed write", withinNanos, () -> count.getAsInt() > before);
     }
 
+    /** Returns the time until every node has loaded its data. */
+    long loadingNanos() {
+        return Math.max(0, loadedNanos - events.now());
+    }
+
     void awaitWhole() {
-        long loadingNanos = Math.max(0, loadedNanos - events.now());
         await(
                 "every shard is served and has its replicas",
-                loadingNanos + 30 * timing.nodeTimeoutNanos(),
+                loadingNanos() + 30 * timing.nodeTimeoutNanos(),
                 this::isWhole);
         await("every slot is where it should be", 60 * timing.nodeTimeoutNanos(), () -> {
             Topology topology = invariants.topology();
