@@ -237,8 +237,8 @@ final class ShardGuard {
     }
 
     /**
-     * Returns whether the primary's writes wait in vain for replicas that could continue without it. One of them must
-     * be listed, because the others may lack acknowledged writes.
+     * Returns whether the primary's writes are stalled by replicas that could continue without it. One of them must be
+     * listed, because the others may lack acknowledged writes.
      */
     private boolean isCutOff(Lease lease, Shard shard) {
         long apart = shard.replicas().stream()

@@ -30,8 +30,8 @@ public enum ErrorKind {
     INTERRUPTED(Outcome.NOT_EXECUTED, "TRYAGAIN", "UNBLOCKED force unblock"),
 
     /**
-     * The server refuses on purpose, or a proxy has already waited in vain. The client should back off, so nothing
-     * between it and the server may hide the error by retrying.
+     * The server refuses on purpose, or a proxy has already timed out. The client should back off, so nothing between
+     * it and the server may hide the error by retrying.
      */
     BACK_OFF(Outcome.NOT_EXECUTED, "BUSY", "NOREPLICAS", "QUOTA", "ERR not executed"),
 
