@@ -167,7 +167,10 @@ enum Fault {
             node.start(Build.SIXTH);
             at.cluster.awaitComplete();
             at.cluster.failOver(at.shard);
-            return () -> node.launch(Build.TODAY);
+            return () -> {
+                node.kill(); // a last dump by that release would contradict the journal's marks, which it does not know
+                node.launch(Build.TODAY);
+            };
         }
     };
 
@@ -241,6 +244,9 @@ enum Fault {
     }
 
     private static Repair stop(TorcProcess process) throws Exception {
+        if (!process.isRunning()) {
+            throw new IllegalArgumentException("the other fault has killed it");
+        }
         process.pause();
         return process::resume;
     }
