@@ -115,12 +115,12 @@ public final class ClusterCommand extends CommandGroup {
         private MachineProblems machine = new MachineProblems();
 
         @SuppressWarnings("NullAway.Init") // run() sets it
-        private SettingProblems settings;
+        private ClusterHealth health;
 
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            settings = SettingProblems.of(report, access.nodes());
-            return super.run(observer, settings.amend(machine.amend(report)));
+            health = ClusterHealth.of(report, SettingProblems.of(report, access.nodes()), machine);
+            return super.run(observer, health.report());
         }
 
         @Override
@@ -138,10 +138,10 @@ public final class ClusterCommand extends CommandGroup {
         @Override
         List<String> lines(ClusterReport report) throws IOException {
             List<String> lines = new ArrayList<>(
-                    new StatusText(report, access.cluster(), ShownLoad.of(report, access.nodes())).lines());
-            LocalReadShares.of(settings.nodes(), access.nodes()).forEach(replica -> lines.add(replica.line()));
-            lines.addAll(settings.lines());
-            machine.read().forEach(problem -> lines.addAll(List.of("", problem)));
+                    new StatusText(health, access.cluster(), ShownLoad.of(report, access.nodes())).lines());
+            for (LocalReadShares.Replica replica : localReads()) {
+                lines.add(replica.line());
+            }
             return lines;
         }
 
@@ -151,11 +151,15 @@ public final class ClusterCommand extends CommandGroup {
                     .status(access.cluster())
                     .put(
                             "localReads",
-                            LocalReadShares.of(settings.nodes(), access.nodes()).stream()
+                            localReads().stream()
                                     .map(LocalReadShares.Replica::data)
                                     .toList())
-                    .put("settingProblems", settings.data())
-                    .put("machineProblems", machine.read());
+                    .put("settingProblems", health.settings().data())
+                    .put("machineProblems", health.machineProblems());
+        }
+
+        private List<LocalReadShares.Replica> localReads() throws IOException {
+            return LocalReadShares.of(health.settings().nodes(), access.nodes());
         }
     }
 

@@ -32,18 +32,29 @@ public final class MachineProblems {
     @Option(names = "--default-replicas", hidden = true)
     private int defaultReplicas;
 
+    /** Returns the arguments that set this mixin's options. */
+    public static List<String> options(Path file, int defaultReplicas) {
+        return List.of("--problems-file=" + file, "--default-replicas=" + defaultReplicas);
+    }
+
     /** Marks a cluster as at risk while it has fewer managers, proxies or replicas than its machines should run. */
-    ClusterReport amend(ClusterReport report) throws IOException {
+    ClusterReport amend(ClusterReport report, List<String> problems) {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
         return lacksManagers
-                        || read().stream()
+                        || problems.stream()
                                 .anyMatch(problem -> problem.startsWith(NOT_SERVING) || problem.startsWith(RIVALS))
                         || report.topology().shards().stream()
                                 .anyMatch(shard -> shard.replicas().size() < wanted)
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))
                 : report;
+    }
+
+    static List<Advice> advice(List<String> problems) {
+        return problems.stream()
+                .map(text -> new Advice(Advice.Level.WARNING, Advice.Source.CONFIGURATION, text))
+                .toList();
     }
 
     public static String encode(Collection<String> problems) {

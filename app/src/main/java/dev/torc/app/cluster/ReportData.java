@@ -26,7 +26,9 @@ record ReportData(ClusterReport report, ShownLoad load) {
                 .put("served", report.isServed())
                 .put("complete", report.isComplete())
                 .put("redundant", report.isRedundant())
-                .put("risks", new RiskText(report).all())
+                .put(
+                        "risks",
+                        new RiskText(report).all().stream().map(Advice::text).toList())
                 .put("foreignNodes", report.foreignNodes())
                 .put("epoch", report.topology().epoch())
                 .put("missingManagers", report.missingManagers())

@@ -1,32 +1,37 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.cluster.Advice.Level;
 import dev.torc.manager.ClusterReport;
 import dev.torc.topology.Finding;
 import dev.torc.topology.Finding.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Explains why a cluster that works now may not survive the loss of a machine. Each string is a paragraph. */
+/** Explains why a cluster that works now may not survive the loss of a machine. */
 record RiskText(ClusterReport report) {
-    List<String> all() {
-        List<String> paragraphs = new ArrayList<>(faults());
+    List<Advice> all() {
+        List<String> warnings = new ArrayList<>(faults());
         if (!report.foreignNodes().isEmpty()) {
-            paragraphs.add(choice(String.join(", ", report.foreignNodes())));
+            warnings.add(choice(String.join(", ", report.foreignNodes())));
         }
         if (!report.findings(Kind.UNUSED_MACHINES).isEmpty()) {
-            paragraphs.add(
+            warnings.add(
                     "Not all machines are in service. If that lasts, read the log of 'torc up' on the missing ones.");
         }
+        List<String> notes = new ArrayList<>();
         if (!report.findings(Kind.FEW_MANAGERS).isEmpty()) {
-            paragraphs.add(
-                    "The managers have no redundancy: losing one stops all writes. Run three, on separate machines.");
+            notes.add("The managers have no redundancy: losing one stops all writes. Run three, on separate machines.");
         }
         if (report.topology().isFormed()
                 && report.topology().shards().stream()
                         .allMatch(shard -> shard.replicas().isEmpty())) {
-            paragraphs.add("The data has no redundancy: without replicas, a shard is down whenever its node is.");
+            notes.add("The data has no redundancy: without replicas, a shard is down whenever its node is.");
         }
-        return paragraphs;
+        return Stream.concat(
+                        warnings.stream().map(text -> Advice.ofManagers(Level.WARNING, text)),
+                        notes.stream().map(text -> Advice.ofManagers(Level.NOTE, text)))
+                .toList();
     }
 
     /** Returns the faults of managers and links, which could make a failover fail. */

@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.cluster.Advice.Source;
 import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.InfoReply;
@@ -24,14 +25,17 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds what would make a shard behave differently after a failover: unequal settings, and nodes that are too small.
  * Also finds a shard that is running out of memory.
  */
 final class SettingProblems {
-    private record Problem(String kind, String shard, String setting, String message, String remedy) {}
+    private record Problem(String kind, String shard, String setting, String message, String remedy, Source source) {
+        Problem(String kind, String shard, String setting, String message, String remedy) {
+            this(kind, shard, setting, message, remedy, Source.CONFIGURATION);
+        }
+    }
 
     private static final ClusterScope SCOPE = new ClusterScope(new Settings("."));
     private static final String POLICY = "maxmemory-policy";
@@ -131,7 +135,8 @@ final class SettingProblems {
                 shard.id(),
                 POLICY,
                 VisibleText.of(info.text("eviction_warning") + (keys.isEmpty() ? "" : " Largest: " + keys + ".")),
-                VisibleText.of(info.text("eviction_remedy"))));
+                VisibleText.of(info.text("eviction_remedy")),
+                Source.EVICTION));
     }
 
     /** Names a node that keeps another from using a quarter or more of its capacity. */
@@ -216,9 +221,12 @@ final class SettingProblems {
         return nodes;
     }
 
-    List<String> lines() {
+    List<Advice> advice() {
         return problems.stream()
-                .flatMap(problem -> Stream.of("", problem.shard + ": " + problem.message, "  " + problem.remedy))
+                .map(problem -> new Advice(
+                        problem.kind.equals("FULL") ? Advice.Level.CRITICAL : Advice.Level.WARNING,
+                        problem.source,
+                        problem.shard + ": " + problem.message + "\n  " + problem.remedy))
                 .toList();
     }
 

@@ -5,7 +5,6 @@ import dev.torc.coordination.Managers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -44,23 +43,6 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
         return new TryPlan(shards, replicas, nodes, port, directory, List.of(options));
     }
 
-    /** Parses the output of {@link #arguments}. */
-    static TryPlan parse(List<String> arguments) {
-        return new TryPlan(
-                Integer.parseInt(arguments.get(0)),
-                Integer.parseInt(arguments.get(1)),
-                Integer.parseInt(arguments.get(2)),
-                Integer.parseInt(arguments.get(3)),
-                Path.of(arguments.get(4)),
-                arguments.subList(5, arguments.size()));
-    }
-
-    List<String> arguments() {
-        return Stream.concat(Stream.of(shards, replicas, nodes, port, directory), settings.stream())
-                .map(Object::toString)
-                .toList();
-    }
-
     int port(int node) {
         return port + node - 1;
     }
@@ -89,23 +71,15 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
     }
 
     public Managers managers() {
-        int first = port + MANAGER_DISTANCE;
-        return Managers.parse(IntStream.range(0, MANAGERS)
-                .map(i -> first + i)
-                .mapToObj(at -> "127.0.0.1:" + at + ":" + (at + KINDS_DISTANCE) + ":" + (at + 2 * KINDS_DISTANCE))
-                .collect(Collectors.joining(",")));
+        return Managers.parse(managerList());
     }
 
-    /** Returns the names of all processes. Managers come first, since nodes need them. */
-    List<String> parts() {
-        List<String> parts = new ArrayList<>();
-        for (int i = 1; i <= MANAGERS; i++) {
-            parts.add("manager-" + i);
-        }
-        for (int i = 1; i <= nodes; i++) {
-            parts.add("node-" + i);
-        }
-        return parts;
+    /** Returns the value of the managers' {@code --managers}. */
+    String managerList() {
+        int first = port + MANAGER_DISTANCE;
+        return IntStream.range(first, first + MANAGERS)
+                .mapToObj(at -> "127.0.0.1:" + at + ":" + (at + KINDS_DISTANCE) + ":" + (at + 2 * KINDS_DISTANCE))
+                .collect(Collectors.joining(","));
     }
 
     /** Deletes a directory with all that is in it. */

@@ -1,21 +1,27 @@
 package dev.torc.app.logging;
 
+import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.ZoneId;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
@@ -25,6 +31,9 @@ import org.slf4j.Marker;
  */
 public final class Logging {
     private static final String OUTPUT = "output";
+
+    private static final int QUEUED_LINES = 1_024;
+    private static final ThreadLocal<Boolean> INCLUDED = new InheritableThreadLocal<>();
 
     private Logging() {}
 
@@ -69,6 +78,59 @@ public final class Logging {
         install(appender, root(context()));
     }
 
+    /** Leaves routine lines out of standard output. A log file still gets them. */
+    public static synchronized void omitRoutineLines() {
+        root(context()).getAppender(OUTPUT).addFilter(denying(Logging::isRoutine));
+    }
+
+    /**
+     * Passes each line of the {@linkplain #includeThisThread included threads} to a consumer from now on, and drops all
+     * other lines. A consumer that blocks holds up no thread until many lines wait.
+     */
+    public static synchronized void divert(Consumer<String> output, boolean includesRoutine) {
+        LineEncoder encoder = new LineEncoder(ZoneId.systemDefault());
+        AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                new String(encoder.encode(event), StandardCharsets.UTF_8)
+                        .lines()
+                        .forEach(output);
+            }
+        };
+        lines.setContext(context());
+        lines.start();
+        AsyncAppender queue = new AsyncAppender();
+        queue.setQueueSize(QUEUED_LINES);
+        queue.setDiscardingThreshold(0);
+        queue.addAppender(lines);
+        queue.addFilter(denying(event -> INCLUDED.get() == null || (!includesRoutine && isRoutine(event))));
+        install(queue, root(context()));
+    }
+
+    /** Includes the calling thread, and all that it starts later, in a {@linkplain #divert diverted} log. */
+    public static void includeThisThread() {
+        INCLUDED.set(true);
+    }
+
+    /** Waits briefly for the lines that a {@linkplain #divert diverted} log has queued, and ends the log. */
+    public static synchronized void close() {
+        root(context()).detachAndStopAllAppenders();
+    }
+
+    /** With TLS, ZooKeeper logs each port probe as a failed handshake. */
+    private static boolean isRoutine(ILoggingEvent event) {
+        return event.getLevel() == Level.INFO || event.getFormattedMessage().endsWith("handshake with session 0x0");
+    }
+
+    private static Filter<ILoggingEvent> denying(Predicate<ILoggingEvent> condition) {
+        return new Filter<>() {
+            @Override
+            public FilterReply decide(ILoggingEvent event) {
+                return condition.test(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
+            }
+        };
+    }
+
     /** Drops all lines that the threads of a group write. */
     public static void mute(ThreadGroup threads) {
         TurboFilter filter = new TurboFilter() {
@@ -96,19 +158,16 @@ public final class Logging {
     }
 
     /** Replaces the current appender. No event is lost in between. */
-    private static void install(OutputStreamAppender<ILoggingEvent> appender, Logger root) {
-        LineEncoder encoder = new LineEncoder(ZoneId.systemDefault());
-        encoder.setContext(root.getLoggerContext());
-        encoder.start();
+    private static void install(Appender<ILoggingEvent> appender, Logger root) {
         appender.setName(OUTPUT);
         appender.setContext(root.getLoggerContext());
-        appender.setEncoder(encoder);
-        appender.addFilter(new Filter<>() {
-            @Override
-            public FilterReply decide(ILoggingEvent event) {
-                return isFailedHandshake(event) || isLostLeader(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
-            }
-        });
+        if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
+            LineEncoder encoder = new LineEncoder(ZoneId.systemDefault());
+            encoder.setContext(root.getLoggerContext());
+            encoder.start();
+            stream.setEncoder(encoder);
+        }
+        appender.addFilter(denying(event -> isFailedHandshake(event) || isLostLeader(event)));
         appender.start();
         var before = root.getAppender(OUTPUT);
         root.addAppender(appender);

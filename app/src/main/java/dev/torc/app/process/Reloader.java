@@ -7,16 +7,15 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 
 /**
- * Reloads this process's configuration on SIGHUP, or when its parent asks through the {@link Lifeline}. Each of the
- * parent's {@link ReloadRequests} gets one line in reply, even if it arrives during startup.
+ * Reloads this process's configuration on SIGHUP, or when its parent asks through the {@link Lifeline}. A request that
+ * arrives during startup waits until the action is installed.
  */
 public final class Reloader {
-    static final String ACCEPTED = "torc-reloaded";
-
-    /** Followed by the reason. */
-    static final String REJECTED = "torc-reload-rejected ";
+    /** See {@link ChildStatus}. */
+    record Outcome(long requests, String rejection) {}
 
     private static final Semaphore REQUESTS = new Semaphore(0);
+    private static volatile Outcome outcome = new Outcome(0, "");
 
     /** Rereads the configuration, and throws if the previous one stays in use. Must be thread-safe. */
     public interface Action {
@@ -24,6 +23,10 @@ public final class Reloader {
     }
 
     private Reloader() {}
+
+    static Outcome outcome() {
+        return outcome;
+    }
 
     static void request() {
         REQUESTS.release();
@@ -46,12 +49,14 @@ public final class Reloader {
     private static void answerRequests(Action action) {
         while (true) {
             REQUESTS.acquireUninterruptibly();
+            String rejection = "";
             try {
                 action.run();
-                System.out.println(ACCEPTED);
             } catch (IOException | RuntimeException e) {
-                System.out.println(REJECTED + reason(e).replaceAll("\\R", " "));
+                rejection = reason(e);
             }
+            outcome = new Outcome(outcome.requests + 1, rejection);
+            Lifeline.report();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.app.proxy;
 
 import dev.torc.app.process.ArgumentFiles;
+import dev.torc.app.process.Lifeline;
 import dev.torc.app.process.Reloader;
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.Version;
@@ -123,6 +124,7 @@ public final class ProxyCommand extends TerminalCommand {
                 proxy.requireSupportedNodes(settings);
             }
             started.complete(proxy);
+            Lifeline.reportOn(proxy);
             LOG.info(
                     "The proxy accepts connections on port {}, pid {}",
                     IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())

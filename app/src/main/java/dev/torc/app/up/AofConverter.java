@@ -82,7 +82,7 @@ record AofConverter(MemoryPlan plan, UpDirectory directory, Notices notices) {
     }
 
     private int run(List<String> arguments, CountDownLatch stopped) throws IOException, InterruptedException {
-        Process process = Service.launcher(arguments).start();
+        Process process = Services.launcher(arguments).start();
         Thread log =
                 Thread.ofVirtual().start(() -> process.inputReader().lines().forEach(notices::log));
         while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {

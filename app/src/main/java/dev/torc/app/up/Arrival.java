@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.app.up.Processes.Progress;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,9 +22,7 @@ final class Arrival implements AutoCloseable {
     private final Notices notices;
     private final Thread thread;
     private long diagnoseAtNs = System.nanoTime() + QUIET_NS;
-    private volatile boolean isFormed;
-    private volatile boolean isServing;
-    private volatile boolean isPartlyServed;
+    private volatile Progress progress = Progress.NONE;
     private volatile boolean isClosed;
 
     /**
@@ -37,21 +36,8 @@ final class Arrival implements AutoCloseable {
         thread = Thread.ofPlatform().name("arrival").daemon().start(() -> follow(isChange, isRejoining));
     }
 
-    /** Whether the managers have answered, and know the cluster. */
-    boolean isFormed() {
-        return isFormed;
-    }
-
-    /** Whether the proxy has served every shard. */
-    boolean isServing() {
-        return isServing;
-    }
-
-    /**
-     * Whether only some shards have a primary. Other machines serve no more then, so this one must not stay unready.
-     */
-    boolean isPartlyServed() {
-        return isPartlyServed;
+    Progress progress() {
+        return progress;
     }
 
     boolean isPasswordRefused() {
@@ -61,14 +47,14 @@ final class Arrival implements AutoCloseable {
     private void follow(boolean isChange, boolean isRejoining) {
         try (view) {
             await(() -> view.managedCluster().hasData());
-            isFormed = true;
+            progress = Progress.FORMED;
             await(() -> {
                 if (isRejoining) {
                     view.continueWithoutWipedNodes();
                 }
                 return view.isServing();
             });
-            isServing = true;
+            progress = Progress.SERVING;
             await(view::succeedDeadNode);
             await(() -> !isChange || readdressNode());
             view.close();
@@ -94,8 +80,10 @@ final class Arrival implements AutoCloseable {
     private void await(BooleanSupplier condition) throws InterruptedException {
         while (!isClosed && !condition.getAsBoolean()) {
             Thread.sleep(PAUSE);
-            if (!isServing && isOverdue()) {
-                isPartlyServed = view.isPartlyServed();
+            if (progress != Progress.SERVING && isOverdue()) {
+                if (progress != Progress.NONE) {
+                    progress = view.isPartlyServed() ? Progress.PARTLY_SERVED : Progress.FORMED;
+                }
                 probePorts.run();
                 String reason = view.diagnose();
                 Thread.sleep(PAUSE); // an interrupted diagnosis ends here

@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.app.cluster.MachineProblems;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +34,6 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
 
     List<String> manager(int id, PeerList peers) {
         List<String> words = new ArrayList<>(List.of(
-                "manager",
                 "--id=" + id,
                 "--managers-file=" + directory.managersFile(),
                 "--dir=" + directory.manager(),
@@ -42,6 +42,7 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                 "--require-password",
                 "--extra-passwords-file=" + credentials.acceptedManagerPasswordsFile(),
                 "--password-file=" + directory.managerPassword()));
+        words.addAll(MachineProblems.options(directory.problems(), peers.replicas()));
         if (options.hasTls()) {
             words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
         }
@@ -129,14 +130,10 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
         return text;
     }
 
-    /** Returns the admin port that the operator has given a process, or null. */
+    /** Returns the admin port that the operator has given the node or the proxy, or null. */
     @Nullable InetSocketAddress adminAddress(Part part) {
         Map<String, String> given = new HashMap<>();
-        List<String> lines = switch (part) {
-            case PROXY -> options.proxyOptions;
-            case NODE -> options.nodeSettings;
-            case MANAGER -> options.managerOptions;
-        };
+        List<String> lines = part == Part.PROXY ? options.proxyOptions : options.nodeSettings;
         for (String option : overridden(List.of(), lines)) {
             given.put(
                     nameOf(option).toLowerCase(Locale.ROOT),

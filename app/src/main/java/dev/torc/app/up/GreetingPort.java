@@ -17,10 +17,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * greeting, and the other side replies with its own. Each greeting is signed together with both nonces and its
  * direction. A caller with a wrong signature gets an empty reply, and calls again if it has a second secret.
  */
-final class GreetingPort implements AutoCloseable {
+final class GreetingPort implements Greeter, AutoCloseable {
     private static final String PROTOCOL = "torc-up 1 ";
     private static final int CONNECT_MS = 1_000;
     private static final int EXCHANGE_MS = 5_000;
@@ -55,6 +58,7 @@ final class GreetingPort implements AutoCloseable {
     private final Credentials credentials;
     private final @Nullable SSLContext tls;
     private final Callers recentCallers = new Callers(System::nanoTime);
+    private final Set<Peer> beingInformed = ConcurrentHashMap.newKeySet();
     private final ServerSocket listener = new ServerSocket();
 
     /** Oldest first. A new caller displaces the oldest, so idle connections cannot lock the peers out. */
@@ -72,7 +76,8 @@ final class GreetingPort implements AutoCloseable {
         }
     }
 
-    Callers callers() {
+    @Override
+    public Callers callers() {
         return recentCallers;
     }
 
@@ -117,6 +122,31 @@ final class GreetingPort implements AutoCloseable {
             // A peer reports this on its side. Anyone else has no business here.
         } finally {
             callers.remove(caller);
+        }
+    }
+
+    @Override
+    public boolean isLocal(Peer peer) {
+        return peer.isThisMachine();
+    }
+
+    @Override
+    public List<Answer> callAll(List<Peer> peers, Greeting own) {
+        return peers.stream()
+                .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> call(peer, own)))
+                .toList();
+    }
+
+    @Override
+    public void inform(Peer peer, Greeting own) {
+        if (beingInformed.add(peer)) {
+            Thread.ofVirtual().start(() -> {
+                try {
+                    Answer _ = call(peer, own);
+                } finally {
+                    beingInformed.remove(peer);
+                }
+            });
         }
     }
 

@@ -103,8 +103,10 @@ final class HealthPort implements AutoCloseable {
                         notices.problemCount());
         StringBuilder others = new StringBuilder();
         for (Part part : Part.values()) {
-            if (part != Part.MANAGER || services instanceof Services current && current.runs(part)) {
-                Optional<String> text = fetch(part, "/metrics");
+            Services current = services;
+            if (part != Part.MANAGER || current != null && current.runs(part)) {
+                Optional<String> text =
+                        part == Part.MANAGER && current != null ? current.managerMetrics() : fetch(part, "/metrics");
                 own.gauge(
                         "torc_process_up",
                         "1 if this process of the machine responds",

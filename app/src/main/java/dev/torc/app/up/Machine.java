@@ -1,155 +1,135 @@
 package dev.torc.app.up;
 
-import dev.torc.app.up.Greeting.Holdings;
+import dev.torc.app.cluster.MachineProblems;
 import dev.torc.app.up.GreetingPort.Answer;
-import dev.torc.coordination.LinkProbe;
-import dev.torc.coordination.TlsFiles;
-import dev.torc.terminal.Quantity;
+import dev.torc.app.up.Processes.Progress;
+import dev.torc.app.up.Processes.Setup;
+import dev.torc.terminal.Problem;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life of one {@code torc up}. It waits until the {@link RollCall} lets it start, and runs its processes until it
- * is stopped. It returns to waiting when it is outvoted by another cluster, when a new {@link Generation} begins, and
- * to carry out an {@link Order}.
+ * Decides when a machine of {@code torc up} runs its processes, and for which cluster. Each {@link #step} takes a
+ * {@link RollCall} and makes at most one transition. The machine is handed its disk, network and processes, so a
+ * simulator can run it.
+ *
+ * <pre>
+ * state      runs           event                                        next state
+ * GROWING    nothing        it finds its seat, and begins a generation   WAITING
+ * WAITING    nothing        an order to rejoin or to recover             WAITING
+ *                           a majority agrees, and the machine is empty  JOINING
+ *                           and a peer has data
+ *                           a majority agrees otherwise                  STARTING
+ * JOINING    manager        the managers know the cluster, or the        STARTING
+ *                           machines with data have returned empty
+ * STARTING   all            the proxy has served every shard             SERVING
+ * JOINING, STARTING,        it is outvoted, another generation begins,   WAITING
+ * SERVING                   or an order arrives
+ * </pre>
+ *
+ * <p>An empty node waits in {@code JOINING}, because empty managers would otherwise form a new cluster with it.
  */
 final class Machine {
-    private static final long WAITING_MS = 250;
-    private static final long RUNNING_MS = 2_000;
+    enum State {
+        /** It was the only peer, and has been given a longer list. */
+        GROWING,
+        WAITING,
+        JOINING,
+        STARTING,
+        SERVING
+    }
+
+    private static final long BUSY_MS = 250;
+    private static final long SETTLED_MS = 2_000;
 
     private final UpOptions options;
-    private final UpDirectory directory;
-    private final Notices notices;
-    private final CountDownLatch stopped;
-    private final Credentials credentials;
-    private final StoredData data;
-    private final @Nullable TlsFiles tls;
-    private final MachineCertificate certificate;
     private final Membership membership;
+    private final Disk disk;
+    private final PeerWatch watch;
+    private final Processes processes;
+    private final Notices notices;
 
-    /** Whether this machine was the only peer, and has been given a longer list. */
-    private boolean grows;
+    private State state;
+    private @Nullable RollCall lastRoll;
 
-    /** The caller has locked the directory. */
-    Machine(UpOptions options, UpDirectory directory, CountDownLatch stopped, Consumer<String> output)
+    /** Null in the states that run nothing. */
+    private @Nullable Setup setup;
+
+    /** Whether the processes lack a change of the setup or of the passwords. */
+    private boolean isOutdated;
+
+    Machine(UpOptions options, Membership membership, Disk disk, PeerWatch watch, Processes processes, Notices notices)
             throws IOException {
         this.options = options;
-        this.directory = directory;
-        this.stopped = stopped;
-        notices = new Notices(directory, output);
-        credentials = new Credentials(options, directory);
-        data = new StoredData(directory, new MemoryPlan(options).sizedSettings());
-        PeerList given = options.check();
-        Optional<PeerList> stored = directory.peers();
-        if (stored.isPresent()
-                && stored.get().current().size() == 1
-                && given.current().size() > 1) {
-            grows = Files.exists(directory.manager());
-            stored = Optional.of(given);
-        } else if (stored.isPresent() && !stored.get().isDescribedBy(given)) {
-            throw new IOException(directory.root() + " belongs to a cluster with the peers " + stored.get()
-                    + ". Start with that list. To change a peer, start its successor with --replace."
-                    + " If most peers are lost for good, run 'torc cluster recover' here first");
-        }
-        membership = new Membership(
-                stored.orElse(given),
-                stored.isPresent(),
-                data.identity().hasData() ? directory.generation() : Generation.FIRST,
-                UUID.randomUUID().toString(),
-                () -> new Holdings(
-                        data.identity(),
-                        credentials.passwordMark(),
-                        credentials.secretMarks(),
-                        directory.root().toString(),
-                        data.sinceMs()),
-                System::currentTimeMillis);
-        certificate = new MachineCertificate(options, directory);
-        certificate.install(listedSelf().map(Peer::host).orElse(null), this::firstToRefuseAtStart, notices::log);
-        tls = options.hasTls() ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted()) : null;
+        this.membership = membership;
+        this.disk = disk;
+        this.watch = watch;
+        this.processes = processes;
+        this.notices = notices;
+        boolean grows = disk.peers().filter(membership.peers()::outgrows).isPresent() && disk.hasManagerState();
+        state = grows ? State.GROWING : State.WAITING;
     }
 
-    private Optional<Peer> firstToRefuseAtStart(SSLContext previous, SSLContext candidate) {
-        return GreetingPort.firstToRefuse(credentials, membership.greeting(), previous, candidate);
+    State state() {
+        return state;
     }
 
-    /** Returns after a signal. */
-    void run() throws IOException, InterruptedException {
-        Files.deleteIfExists(directory.problems());
-        for (Order order : Order.values()) {
-            order.refuse(directory, "'torc up' has restarted. Try again");
-        }
-        if (options.directory.startsWith("~")) {
-            notices.log("Warning: only a shell expands '~', so the data is in " + directory.root() + ".");
-        }
-        for (Path dump : data.isInCluster() ? List.<Path>of() : data.otherDumps()) {
-            notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump
-                    + "' loads it into the running cluster.");
-        }
-        for (Path aof : data.isInCluster() ? List.<Path>of() : data.otherAofDirectories()) {
-            notices.log("Ignoring the AOF in " + aof + ", because its name is not the node's appenddirname.");
-        }
-        if (!options.proxyNeeds().hostsSessions()) {
-            notices.log(
-                    "Because of --proxy, the proxy runs as a separate process, and its clients share connections instead of having sessions.");
-        }
-        Peer first = membership.peers().current().getFirst();
-        Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));
-        InetAddress bind = likely.isLoopback() ? InetAddress.getByName(likely.host()) : null;
-        try (GreetingPort port = new GreetingPort(
-                        new InetSocketAddress(bind, likely.greetingPort()),
-                        credentials,
-                        tls == null ? null : tls.context());
-                HealthPort health =
-                        new HealthPort(options, bind == null ? "0.0.0.0" : likely.host(), credentials, notices)) {
-            port.serve(membership::hear);
-            PeerWatch watch = new PeerWatch(port, membership, notices, System::nanoTime);
-            do {
-                RollCall roll = watch.greetAll();
-                boolean _ = credentials.refresh(roll, notices);
-                if (hasOrder(roll)) {
-                    obey(roll);
-                } else if (grows) {
-                    grow(roll);
-                } else if (membership.reservation(roll) == null
-                        && roll.mayStart()
-                        && join(watch, roll) instanceof Peer self) {
-                    serve(self, roll, watch, health);
-                }
-            } while (goesOnAfter(WAITING_MS));
+    /**
+     * Returns the pause until the next step, in milliseconds.
+     *
+     * @throws IOException if the machine cannot start
+     */
+    long step() throws IOException, InterruptedException {
+        RollCall roll =
+                setup == null || lastRoll == null || isOrderPending() ? watch.greetAll() : watch.greetIfDue(lastRoll);
+        lastRoll = roll;
+        state = setup instanceof Setup current ? run(current, roll) : prepare(roll);
+        return state == State.SERVING && setup != null && setup.generation().equals(membership.generation())
+                ? SETTLED_MS
+                : BUSY_MS;
+    }
+
+    /** Prepares for a planned stop. */
+    void handOver() {
+        if (setup != null) {
+            notices.log("Stopping.");
+            processes.admitClients(false);
+            processes.handOver();
         }
     }
 
-    /** Returns this machine's address if an option gives it, or a peer's address is local. */
-    private Optional<Peer> listedSelf() {
-        if (options.address() instanceof Peer given) {
-            return Optional.of(given);
+    /** Stops the processes. */
+    void stop() {
+        processes.admitClients(false);
+        membership.announceServing(false);
+        notices.problem("idle", null);
+        notices.problem("sole", null);
+        processes.stop();
+        setup = null;
+    }
+
+    // ---- while nothing runs
+
+    private State prepare(RollCall roll) throws IOException, InterruptedException {
+        boolean _ = processes.refreshCredentials(roll);
+        if (hasOrder(roll)) {
+            return obey(roll);
         }
-        List<Peer> local = membership.peers().current().stream()
-                .filter(peer -> peer.port() == options.port && peer.isThisMachine())
-                .toList();
-        if (local.size() > 1) {
-            throw new IllegalArgumentException(
-                    "several peers are this machine, " + local + "; choose one with --address");
+        if (state == State.GROWING) {
+            return grow(roll);
         }
-        return local.stream().findFirst();
+        return membership.reservation(roll) == null && roll.mayStart() && join(roll) instanceof Peer self
+                ? start(self, roll)
+                : State.WAITING;
     }
 
     /** Also recognizes a peer's address that leads here through NAT. */
     private Optional<Peer> knownSelf(RollCall roll) {
-        return listedSelf()
+        return options.listedSelf(membership.peers(), watch::isLocal)
                 .or(() -> roll.answers().stream()
                         .filter(roll::isOwn)
                         .map(Answer::peer)
@@ -161,7 +141,7 @@ final class Machine {
     }
 
     /** Tries once to join, and returns this machine's address if it has. */
-    private @Nullable Peer join(PeerWatch watch, RollCall roll) throws IOException, InterruptedException {
+    private @Nullable Peer join(RollCall roll) throws IOException, InterruptedException {
         List<Answer> answers = roll.answers();
         Optional<Peer> known = knownSelf(roll);
         if (known.isEmpty()
@@ -179,7 +159,7 @@ final class Machine {
         Peer replaced = options.replaced();
         if (replaced != null
                 && membership.peers().idOf(replaced) == 0
-                && directory.peers().isPresent()) {
+                && disk.peers().isPresent()) {
             replaced = null;
         }
         boolean hasSeat = replaced != null || membership.peers().idOf(self) != 0;
@@ -187,61 +167,38 @@ final class Machine {
             return null;
         }
         membership.join(self, replaced, answers);
-        if (data.isStandalone() && !adopt(self)) {
-            return null;
+        if (disk.isStandalone()) {
+            Disk.Adoption adoption = disk.prepareAdoption(self, hasSeat);
+            if (adoption == null) {
+                return null;
+            }
+            refound(self);
+            adoption.complete();
         }
         return self;
     }
 
-    /** Returns false if a signal came first. */
-    private boolean adopt(Peer self) throws IOException, InterruptedException {
-        Path file = data.adoptable();
-        if (membership.peers().idOf(self) == 0) {
-            throw new IOException("only a machine in --peers can adopt " + file + ". Move it to one of them, or away");
-        }
-        if (LinkProbe.of(self.isLoopback() ? self.host() : "127.0.0.1", self.port()) == LinkProbe.ACCEPTED) {
-            throw new IOException("port " + self.port() + " is in use. Stop the server that owns " + file + " first");
-        }
-        AofConverter converter = new AofConverter(new MemoryPlan(options), directory, notices);
-        if (!StoredData.isRedisAof(file)) {
-            if (!converter.requireFit(file, file, stopped)) {
-                return false;
-            }
-            refound(self);
-            notices.log("The new cluster adopts " + data.adopt() + ", which is now in " + directory.node() + ".");
-            return true;
-        }
-        FileTime written = StoredData.lastChange(file);
-        Path dump = converter.convert(file, stopped);
-        if (dump == null || !converter.requireFit(dump, file, stopped)) {
-            return false;
-        }
-        if (!StoredData.lastChange(file).equals(written)) {
-            throw new IOException(file + " changed during its replay. Stop the server that owns it first");
-        }
-        refound(self);
-        notices.log("The new cluster adopts the data of " + file + ". The original files are now in "
-                + data.adoptReplayed(file, dump) + ".");
-        converter.cleanUp();
-        return true;
-    }
-
-    private void grow(RollCall roll) throws IOException {
+    private State grow(RollCall roll) throws IOException {
         if (seat(roll).orElse(null) instanceof Peer self) {
             refound(self);
-            grows = false;
             notices.log("The cluster grows to " + membership.peers() + ", with this machine's data.");
-        } else {
-            notices.waitFor(
-                    "self", "one of --peers to be this machine, which has the data. --address sets its address.");
+            return State.WAITING;
         }
+        notices.waitFor("self", "one of --peers to be this machine, which has the data. --address sets its address.");
+        return State.GROWING;
     }
 
     private void refound(Peer self) throws IOException {
         membership.refound(self);
-        credentials.store(membership.generation().number());
-        directory.store(membership.peers(), membership.generation());
+        disk.store(membership.peers(), membership.generation());
     }
+
+    private State start(Peer self, RollCall roll) throws IOException {
+        configure(new Setup(self, membership.peers(), membership.generation()));
+        return roll.own().cluster().hasData() || roll.clusterToJoin().isEmpty() ? startNode() : State.JOINING;
+    }
+
+    // ---- orders
 
     /** Refuses the orders that would needlessly give up data, and returns whether another is pending. */
     private boolean hasOrder(RollCall roll) throws IOException {
@@ -249,93 +206,138 @@ final class Machine {
             return false;
         }
         if (!roll.mayRejoin()) {
-            Order.REJOIN.refuse(
-                    directory, "no running machine belongs to another cluster, so this machine keeps its data");
+            disk.refuse(Order.REJOIN, "no running machine belongs to another cluster, so this machine keeps its data");
         }
-        if (!data.isInCluster() || seat(roll).isEmpty()) {
-            Order.RECOVER.refuse(directory, "run this on a machine that is in --peers and has the cluster's data");
+        if (!disk.isInCluster() || seat(roll).isEmpty()) {
+            disk.refuse(Order.RECOVER, "run this on a machine that is in --peers and has the cluster's data");
         } else if (!roll.hasLostQuorum() || roll.isOutvoted()) {
-            Order.RECOVER.refuse(directory, RecoverCommand.NOT_NEEDED);
+            disk.refuse(Order.RECOVER, RecoverCommand.NOT_NEEDED);
         }
         return isOrderPending();
     }
 
     private boolean isOrderPending() {
-        return Stream.of(Order.values()).anyMatch(order -> order.isPending(directory));
+        return Stream.of(Order.values()).anyMatch(disk::isPending);
     }
 
-    private void obey(RollCall roll) throws IOException {
-        boolean rejoins = roll.mayRejoin() && Order.REJOIN.isPending(directory);
-        String outcome;
-        if (rejoins) {
-            grows = false;
+    private State obey(RollCall roll) throws IOException {
+        if (roll.mayRejoin() && disk.isPending(Order.REJOIN)) {
             membership.leave(roll.own().cluster());
-            Files.deleteIfExists(directory.peersFile());
-            outcome = "This machine's data is now in " + data.setAsideAll() + ". Delete it when you no longer need it.";
-        } else {
-            refound(seat(roll).orElseThrow());
-            outcome = "Rebuilding the cluster from this machine.";
+            confirm(
+                    Order.REJOIN,
+                    "This machine's data is now in " + disk.setAside() + ". Delete it when you no longer need it.");
+            return State.WAITING;
         }
+        refound(seat(roll).orElseThrow());
+        confirm(Order.RECOVER, "Rebuilding the cluster from this machine.");
+        return state;
+    }
+
+    private void confirm(Order order, String outcome) throws IOException {
         notices.log(outcome);
-        (rejoins ? Order.REJOIN : Order.RECOVER).confirm(directory, outcome);
+        disk.confirm(order, outcome);
     }
 
-    private void serve(Peer self, RollCall first, PeerWatch watch, HealthPort health)
-            throws IOException, InterruptedException {
-        Generation generation = membership.generation();
-        long dataBytes =
-                new MemoryPlan(options).sizedSettings().memory.maxMemory.longValue();
-        notices.log("Starting %s as %s, with %s for data."
-                .formatted(
-                        membership.peers().idOf(self) == 0 ? "a node and a proxy" : "a manager, a node and a proxy",
-                        self,
-                        dataBytes == 0 ? "no limit" : Quantity.written((double) dataBytes)));
-        Configuration configuration = new Configuration(options, directory, credentials, self, generation.number());
-        RollCall roll;
-        try (RunningMachine running =
-                new RunningMachine(configuration, tls, generation, membership, watch, health, notices)) {
-            running.start(first);
-            for (roll = watch.greetAll();
-                    keepsRunning(roll, generation);
-                    roll = isOrderPending() ? watch.greetAll() : watch.greetIfDue(roll)) {
-                running.step(roll);
-                checkFiles(self, watch, roll);
-                if (!goesOnAfter(running.isSettled() ? RUNNING_MS : WAITING_MS)) {
-                    notices.log("Stopping.");
-                    running.handOver();
-                    return;
-                }
+    // ---- while processes run
+
+    private State run(Setup current, RollCall roll) throws IOException {
+        if (mustStop(current, roll)) {
+            stop();
+            if (roll.isOutvoted()) {
+                disk.dropManagerState(); // it may have copied the other cluster's state by now
             }
+            return State.WAITING;
         }
-        if (roll.isOutvoted()) {
-            directory.dropManager(); // it may have copied the other cluster's state by now
+        processes.requireAlive();
+        try {
+            follow(current, roll);
+            processes.maintain(roll);
+            notices.problem("update", null);
+        } catch (IOException e) {
+            notices.problem("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
         }
+        State next = advance(roll);
+        publish(next, roll);
+        return next;
     }
 
-    private boolean keepsRunning(RollCall roll, Generation started) throws IOException {
+    private boolean mustStop(Setup current, RollCall roll) throws IOException {
         if (roll.isOutvoted()) {
             notices.log("Most peers belong to another cluster, so this machine stops serving.");
-            return false;
+            return true;
         }
-        if (roll.own().generation().number() != started.number()) {
+        if (roll.own().generation().number() != current.generation().number()) {
             notices.log("The cluster has been rebuilt from another machine, so this machine's processes restart.");
-            return false;
+            return true;
         }
-        return !hasOrder(roll);
+        return hasOrder(roll);
     }
 
-    private void checkFiles(Peer self, PeerWatch watch, RollCall roll) {
-        notices.problem("unused", data.unusedFiles());
-        try {
-            certificate.renew(
-                    self.host(), roll.reachesAllMachines(), candidate -> watch.firstToRefuse(candidate, roll));
-            notices.problem("tls", null);
-        } catch (IOException e) {
-            notices.problem("tls", MachineCertificate.refusal(e));
+    /** Follows replacements, the return of the other managers after a recovery, and changed passwords. */
+    private void follow(Setup current, RollCall roll) throws IOException {
+        isOutdated |= processes.refreshCredentials(roll);
+        Generation generation =
+                Collections.max(List.of(current.generation(), roll.own().generation()));
+        if (current.self().equals(generation.soleManager())
+                && roll.hasFollowers()
+                && processes.progress() != Progress.NONE) {
+            generation = generation.withAllManagers();
         }
+        Setup next = new Setup(current.self(), roll.own().peers(), generation);
+        if (!next.equals(current)) {
+            isOutdated = true;
+            notices.log("The peers are now " + next.peers()
+                    + (generation.soleManager() == null ? ", each with a manager." : "."));
+        }
+        if (isOutdated) {
+            configure(next);
+        }
+        // The founder's manager must be first in the election, or the empty ones would elect each other.
+        if (!generation.equals(membership.generation()) && processes.isManagerListening()) {
+            membership.advanceTo(generation);
+        }
+        notices.problem(
+                "sole",
+                generation.soleManager() == null || roll.hasFollowers()
+                        ? null
+                        : generation.soleManager()
+                                + " runs the only manager. Start 'torc up' on the other peers, or on new machines with --replace.");
     }
 
-    private boolean goesOnAfter(long pauseMs) throws InterruptedException {
-        return !stopped.await(pauseMs, TimeUnit.MILLISECONDS);
+    private void configure(Setup next) throws IOException {
+        setup = next;
+        disk.store(next.peers(), next.generation());
+        processes.configure(next, membership.isRejoining());
+        isOutdated = false;
+    }
+
+    private State advance(RollCall roll) {
+        if (state == State.JOINING && (processes.progress() != Progress.NONE || hasNothingToJoin(roll))) {
+            return startNode();
+        }
+        if (state == State.STARTING && processes.progress() == Progress.SERVING) {
+            processes.announceReady();
+            return State.SERVING;
+        }
+        return state;
+    }
+
+    private boolean hasNothingToJoin(RollCall roll) {
+        return roll.mayStart() && roll.clusterToJoin().isEmpty() && membership.reservation(roll) == null;
+    }
+
+    private State startNode() {
+        processes.startNode();
+        return State.STARTING;
+    }
+
+    /** Tells load balancers, peers and the operator how the machine is doing. */
+    private void publish(State next, RollCall roll) {
+        processes.admitClients(next == State.SERVING || processes.progress() == Progress.PARTLY_SERVED);
+        // The managers' probes only connect, so they miss a certificate that one peer rejects.
+        membership.announceServing(next == State.SERVING && processes.hasProxy() && !roll.hasFailedHandshake());
+        List<Peer> idle = roll.idlePeers();
+        notices.quietProblem("idle", idle.isEmpty() ? null : MachineProblems.NOT_SERVING + idle + ".");
+        notices.problem("unused", disk.unusedFiles());
     }
 }

@@ -3,9 +3,11 @@ package dev.torc.app.up;
 import dev.torc.app.up.Callers.Caller;
 import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -50,6 +52,22 @@ final class Membership {
         this.process = process;
         this.holdings = holdings;
         this.wallMs = wallMs;
+    }
+
+    /**
+     * Returns the membership that a starting machine has stored, or else the one on its command line.
+     *
+     * @throws IOException if the two contradict each other
+     */
+    static Membership restore(Disk disk, PeerList given, String process, LongSupplier wallMs) throws IOException {
+        Optional<PeerList> stored = disk.peers().map(peers -> given.outgrows(peers) ? given : peers);
+        if (stored.isPresent() && !stored.get().isDescribedBy(given)) {
+            throw new IOException(disk.holdings().directory() + " belongs to a cluster with the peers " + stored.get()
+                    + ". Start with that list. To change a peer, start its successor with --replace."
+                    + " If most peers are lost for good, run 'torc cluster recover' here first");
+        }
+        Generation generation = disk.holdings().cluster().hasData() ? disk.generation() : Generation.FIRST;
+        return new Membership(stored.orElse(given), stored.isPresent(), generation, process, disk::holdings, wallMs);
     }
 
     synchronized PeerList peers() {

@@ -10,7 +10,7 @@ import dev.torc.terminal.Quantity;
 record MemoryPlan(UpOptions options) {
     private static final long MB = 1 << 20;
 
-    /** The supervisor's, manager's and node's JVMs under load, with the files that they share counted once. */
+    /** The supervisor's and the node's JVMs under load, with the files that they share counted once. */
     private static final long JVMS_BYTES = 332 * MB;
 
     /** A proxy inside the node gets this for its buffers, so the room for data is the same either way. */
@@ -23,12 +23,9 @@ record MemoryPlan(UpOptions options) {
 
     private static final long YOUNG_BYTES_PER_CORE = 8 * MB;
 
-    String javaOptions(Part part) {
-        return switch (part) {
-            case MANAGER -> "-XX:TieredStopAtLevel=1"; // without hot code, the optimizing compiler only takes memory
-            case NODE -> memoryBytes() <= SMALL_MEMORY_BYTES ? "-Xmn8m" : ""; // the launcher does not know --memory
-            case PROXY -> "";
-        };
+    /** Returns what the launcher cannot choose, because it does not know {@code --memory}. */
+    String nodeJavaOptions() {
+        return memoryBytes() <= SMALL_MEMORY_BYTES ? "-Xmn8m" : "";
     }
 
     /** Returns the node's settings, with a default {@code maxmemory} of what all other uses leave. */

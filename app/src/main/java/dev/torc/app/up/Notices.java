@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,13 +18,22 @@ import org.jspecify.annotations.Nullable;
 final class Notices {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS ");
 
-    private final UpDirectory directory;
+    /** Takes the current problems whenever they change. */
+    interface Board {
+        void show(Collection<String> problems) throws IOException;
+    }
+
+    private final Board board;
     private final Consumer<String> output;
     private final Map<String, String> logged = new ConcurrentHashMap<>();
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
 
     Notices(UpDirectory directory, Consumer<String> output) {
-        this.directory = directory;
+        this(problems -> UpDirectory.write(directory.problems(), MachineProblems.encode(problems)), output);
+    }
+
+    Notices(Board board, Consumer<String> output) {
+        this.board = board;
         this.output = output;
     }
 
@@ -67,11 +77,20 @@ final class Notices {
             return false;
         }
         try {
-            UpDirectory.write(directory.problems(), MachineProblems.encode(problems.values()));
+            board.show(problems.values());
         } catch (IOException e) {
             once("problems", "'torc cluster status' cannot show this machine's problems: " + Problem.of(e));
         }
         return true;
+    }
+
+    /** @param reason why a part has rejected its changed files, or an empty text if it has not */
+    void rejectedFiles(Part part, String reason) {
+        problem(
+                "reload of " + part,
+                reason.isEmpty()
+                        ? null
+                        : "The " + part + " keeps its previous passwords and peers until this is fixed: " + reason);
     }
 
     int problemCount() {

@@ -152,8 +152,6 @@ public final class OptionsFile {
                         ? List.of(
                                 "--managers="
                                         + directory.generation().voters(peers).managers(),
-                                "--problems-file=" + directory.problems(),
-                                "--default-replicas=" + peers.replicas(),
                                 "--password-file=" + directory.managerPassword(),
                                 "--node-password-file=" + directory.adminPassword(),
                                 "--ask")
@@ -161,6 +159,7 @@ public final class OptionsFile {
                                 target + "=" + peers.join(peer -> peer.at(peer.nodePort())),
                                 "--password-file=" + directory.adminPassword(),
                                 "--cluster-password-file=" + directory.managerPassword()));
+        words.addAll(MachineProblems.options(directory.problems(), peers.replicas()));
         if (Files.exists(directory.tlsKeys())) {
             words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
         }

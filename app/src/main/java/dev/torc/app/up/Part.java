@@ -2,7 +2,7 @@ package dev.torc.app.up;
 
 import java.util.Locale;
 
-/** A machine's child processes, in the order in which they stop. */
+/** What a machine runs, in the order in which they stop. */
 enum Part {
     PROXY,
     NODE,

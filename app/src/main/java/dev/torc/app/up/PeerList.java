@@ -84,6 +84,11 @@ record PeerList(List<List<Peer>> seats) {
         return founders().equals(other.founders());
     }
 
+    /** Whether this list adds peers to a cluster of one machine. */
+    boolean outgrows(PeerList stored) {
+        return stored.seats.size() == 1 && seats.size() > 1;
+    }
+
     boolean hasReplacements() {
         return !founders().equals(current());
     }

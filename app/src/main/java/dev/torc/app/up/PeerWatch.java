@@ -2,13 +2,8 @@ package dev.torc.app.up;
 
 import dev.torc.app.up.GreetingPort.Answer;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Gatherers;
-import javax.net.ssl.SSLContext;
 
 /** Greets the peers, and reports each problem with one of them when it appears and when it is gone. */
 final class PeerWatch {
@@ -18,16 +13,15 @@ final class PeerWatch {
     /** The longest pause between greetings. It bounds how long a silent peer goes unnoticed here. */
     private static final long REST_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final GreetingPort port;
+    private final Greeter port;
     private final Membership membership;
     private final Notices notices;
     private final LongSupplier nowNs;
-    private final Set<Peer> beingInformed = ConcurrentHashMap.newKeySet();
     private volatile List<Answer> lastAnswers = List.of();
     private long quorumAtNs;
     private long greetedAtNs;
 
-    PeerWatch(GreetingPort port, Membership membership, Notices notices, LongSupplier nowNs) {
+    PeerWatch(Greeter port, Membership membership, Notices notices, LongSupplier nowNs) {
         this.port = port;
         this.membership = membership;
         this.notices = notices;
@@ -55,9 +49,7 @@ final class PeerWatch {
 
     RollCall greetAll() {
         greetedAtNs = nowNs.getAsLong();
-        List<Answer> answers = membership.peers().current().stream()
-                .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> port.call(peer, membership.greeting())))
-                .toList();
+        List<Answer> answers = port.callAll(membership.peers().current(), membership.greeting());
         RollCall roll = membership.hearAll(
                 answers, port.callers().unlisted(membership.greeting().process(), answers));
         informFormerPeers(roll);
@@ -89,31 +81,23 @@ final class PeerWatch {
         return roll;
     }
 
+    /**
+     * Greets the replaced machines in case they have returned. They may know none of the running peers, and would
+     * otherwise revive the earlier generation together.
+     */
     private void informFormerPeers(RollCall roll) {
         if (roll.isListed() && roll.own().cluster().hasData()) {
-            roll.own().peers().former().forEach(this::inform);
+            roll.own().peers().former().forEach(former -> port.inform(former, membership.greeting()));
         }
     }
 
-    /**
-     * Greets a replaced machine in case it has returned. It may know none of the running peers, and would otherwise
-     * revive the earlier generation together with other replaced machines.
-     */
-    private void inform(Peer former) {
-        if (beingInformed.add(former)) {
-            Thread.ofVirtual().start(() -> {
-                try {
-                    Answer _ = port.call(former, membership.greeting());
-                } finally {
-                    beingInformed.remove(former);
-                }
-            });
-        }
+    boolean isLocal(Peer peer) {
+        return port.isLocal(peer);
     }
 
     /** Whether an address leads to this process, with a certificate that names it. */
     boolean leadsHere(Peer self, RollCall roll) {
-        Answer answer = port.call(self, membership.greeting());
+        Answer answer = port.callAll(List.of(self), membership.greeting()).getFirst();
         if (!roll.isOwn(answer)) {
             notices.waitFor(
                     "self",
@@ -122,10 +106,6 @@ final class PeerWatch {
                             + ". --address sets its address.");
         }
         return roll.isOwn(answer);
-    }
-
-    Optional<Peer> firstToRefuse(SSLContext candidate, RollCall roll) {
-        return port.firstToRefuse(candidate, roll);
     }
 
     /** Reports the internal ports that a firewall blocks on peers that answer. Any thread may call this. */

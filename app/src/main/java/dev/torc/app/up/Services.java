@@ -1,132 +1,234 @@
 package dev.torc.app.up;
 
+import dev.torc.app.cluster.HostedManager;
+import dev.torc.app.cluster.ManagerOptions;
+import dev.torc.app.logging.Logging;
+import dev.torc.app.process.AddressFile;
+import dev.torc.app.process.ChildProcess;
+import dev.torc.app.process.ChildStatus;
+import dev.torc.app.process.Lifeline;
+import dev.torc.app.process.LocalPorts;
 import dev.torc.app.process.Supervisor;
-import dev.torc.coordination.LinkProbe;
+import dev.torc.app.up.Processes.Setup;
+import dev.torc.app.warmup.Priorities;
+import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** The child processes of a machine in one {@link Generation}. One thread changes this object, and any may read it. */
+/**
+ * Supervises a machine's manager, node and proxy in one {@link Generation}. The manager runs in this process. One
+ * thread changes this object, and any may read it.
+ */
 final class Services implements AutoCloseable {
-    /** The node gets its changes as commands instead. */
-    private static final List<Part> RELOADING = List.of(Part.PROXY, Part.MANAGER);
-
-    private record Child(Service service, Supervisor supervisor) {}
+    /** Set by the launcher to its own path. */
+    private static final String LAUNCHER = "TORC_LAUNCHER";
 
     private final Configuration configuration;
     private final UpDirectory directory;
     private final Notices notices;
-    private final Map<Part, Child> running = new ConcurrentSkipListMap<>();
+    private final ProxyReport proxyReport;
+    private final Map<Part, Supervisor> running = new ConcurrentSkipListMap<>();
+    private final Map<Part, InetSocketAddress> adminAddresses = new ConcurrentHashMap<>();
+    private volatile @Nullable HostedManager manager;
+
+    /** The process that has the proxy, which is usually the node's. */
+    private @Nullable ChildProcess proxy;
+
     private int ensembleSize;
+    private boolean isManagerOutdated;
+    private boolean persists;
 
     Services(Configuration configuration, Notices notices) {
         this.configuration = configuration;
         this.directory = configuration.directory();
         this.notices = notices;
+        proxyReport = new ProxyReport(notices, System::nanoTime);
+    }
+
+    /** Prepares a {@code torc} command that ends with this process, and has a single output stream. */
+    static ProcessBuilder launcher(List<String> arguments) throws IOException {
+        String launcher = System.getenv(LAUNCHER);
+        if (launcher == null) {
+            throw new IOException("'up' must be started by the 'torc' script");
+        }
+        List<String> command = new ArrayList<>(arguments);
+        command.addFirst(launcher);
+        ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));
+        builder.environment().put("TORC_NO_BUILD", "1");
+        return builder.redirectErrorStream(true);
     }
 
     /** Writes the configuration, and has the processes reload it. The manager starts, restarts or stops as needed. */
-    void configure(PeerList peers, Generation generation) throws IOException {
-        PeerList voters = generation.voters(peers);
-        int id = voters.idOf(configuration.self());
+    void configure(Setup setup) throws IOException {
+        PeerList voters = setup.voters();
+        int id = voters.idOf(setup.self());
         if ((id == 0 || voters.seats().size() != ensembleSize)
-                && running.remove(Part.MANAGER) instanceof Child manager) {
+                && running.remove(Part.MANAGER) instanceof Supervisor supervisor) {
             if (id == 0) {
                 notices.log("This machine has been replaced, so its manager stops.");
             }
-            manager.supervisor.close();
+            supervisor.close();
+            manager = null;
         }
         Files.createDirectories(directory.node());
-        configuration.credentials().store(generation.number());
         new NodeFile(configuration.options(), directory).write(configuration.node(voters));
         UpDirectory.write(directory.proxyOptions(), configuration.proxy(voters));
-        directory.store(peers, generation);
-        for (Part part : RELOADING) {
-            if (running.get(part) instanceof Child child) {
-                child.service.reloads().filesChanged();
-            }
+        isManagerOutdated = manager != null;
+        if (proxy != null) {
+            proxy.filesChanged();
         }
-        if (id == 0 || runs(Part.MANAGER)) {
+        if (id == 0 || manager != null) {
             reload();
         }
         if (id != 0) {
-            List<String> owners =
-                    configuration.credentials().ownerMarks(peers.idOf(configuration.self()), generation.number());
+            List<String> owners = configuration
+                    .credentials()
+                    .ownerMarks(
+                            setup.peers().idOf(setup.self()), setup.generation().number());
             if (directory.claimManager(id, owners)) {
                 notices.log(
                         "The manager's state is from before a recovery, or for another secret or seat, so the manager starts empty. The data is kept.");
             }
             ensembleSize = voters.seats().size();
-            start(Part.MANAGER, configuration.manager(id, peers));
+            if (manager == null) {
+                startManager(configuration.manager(id, setup.peers()));
+            }
         }
     }
 
-    /** Asks the processes that lack the current files to reload them. */
+    private void startManager(List<String> arguments) {
+        HostedManager hosted = new HostedManager(ManagerOptions.parse(arguments));
+        manager = hosted;
+        supervise(Part.MANAGER, onEnd -> {
+            Logging.includeThisThread();
+            Priorities.favourDeciding();
+            return hosted.start(onEnd);
+        });
+    }
+
+    void startNodeAndProxy() {
+        ChildProcess node = startProcess(Part.NODE);
+        proxy = configuration.hostsSessions() ? node : startProcess(Part.PROXY);
+    }
+
+    private ChildProcess startProcess(Part part) {
+        ChildProcess process = new ChildProcess(
+                () -> prepare(part),
+                line -> notices.print("[" + part + "] " + line),
+                () -> notices.log("The " + part + " is frozen, and will be restarted."));
+        supervise(part, process);
+        return process;
+    }
+
+    private void supervise(Part part, Supervisor.Child child) {
+        Supervisor supervisor = new Supervisor(part.toString(), child, notices::log);
+        if (persists) {
+            supervisor.persist();
+        }
+        running.put(part, supervisor);
+    }
+
+    private ProcessBuilder prepare(Part part) throws IOException {
+        List<String> command = new ArrayList<>();
+        if (part == Part.NODE) {
+            command.addAll(List.of("server", directory.nodeConfig().toString()));
+            command.addAll(adminOptions(Part.NODE));
+        }
+        if (part == Part.PROXY || configuration.hostsSessions()) {
+            command.addAll(List.of(part == Part.PROXY ? "proxy" : "--with-proxy", "@" + directory.proxyOptions()));
+            command.addAll(adminOptions(Part.PROXY));
+        }
+        ProcessBuilder builder = launcher(command);
+        new AddressFile(directory.addresses()).passTo(builder);
+        if (part == Part.NODE) {
+            builder.environment()
+                    .merge(
+                            "TORC_JAVA_OPTS",
+                            new MemoryPlan(configuration.options()).nodeJavaOptions(),
+                            (users, own) -> own + " " + users);
+        }
+        return configuration.options().isVerbose ? builder : Lifeline.attachQuiet(builder);
+    }
+
+    private List<String> adminOptions(Part part) throws IOException {
+        if (configuration.adminAddress(part) instanceof InetSocketAddress given) {
+            adminAddresses.put(part, given);
+            return List.of();
+        }
+        // Chosen for each process, because another socket may have taken the last one's port.
+        InetSocketAddress admin = new InetSocketAddress("127.0.0.1", LocalPorts.anyFree());
+        adminAddresses.put(part, admin);
+        return List.of("--admin-bind", admin.getHostString(), "--admin-port", Integer.toString(admin.getPort()));
+    }
+
+    /** Has the manager and the proxy load the files that they lack. The node gets its changes as commands instead. */
     void reload() {
-        running.values().forEach(child -> child.service.reloads().sendIfNeeded());
-    }
-
-    /** Reports rejected reloads, and returns whether all processes have the current files. */
-    boolean checkReloads() {
-        for (Part part : RELOADING) {
-            notices.problem(
-                    "reload of " + part,
-                    running.get(part) instanceof Child child
-                                    && child.service.reloads().rejection() instanceof String reason
-                            ? "The " + part + " keeps its previous passwords and peers until this is fixed: " + reason
-                            : null);
+        if (proxy != null) {
+            proxy.reloadIfNeeded();
         }
-        return running.values().stream()
-                .allMatch(child -> child.service.reloads().isConfirmed());
-    }
-
-    void startNodeAndProxy() throws IOException {
-        start(Part.NODE, List.of("server", directory.nodeConfig().toString()));
-        start(Part.PROXY, List.of("proxy", "@" + directory.proxyOptions()));
-    }
-
-    private void start(Part part, List<String> arguments) throws IOException {
-        if (!runs(part)) {
-            Service service = new Service(part, arguments, configuration, notices);
-            Child child = new Child(service, new Supervisor(service, notices::log));
-            Arrays.stream(Part.values()).filter(service::includes).forEach(each -> running.put(each, child));
+        try {
+            if (isManagerOutdated && manager instanceof HostedManager hosted) {
+                hosted.reload();
+            }
+            isManagerOutdated = false;
+            notices.rejectedFiles(Part.MANAGER, "");
+        } catch (IOException | IllegalArgumentException e) {
+            notices.rejectedFiles(Part.MANAGER, Problem.of(e));
         }
+    }
+
+    boolean haveCurrentFiles() {
+        return !isManagerOutdated && (proxy == null || proxy.hasCurrentFiles());
+    }
+
+    void reportProxy() {
+        proxyReport.update(proxy == null ? ChildStatus.NONE : proxy.status());
+    }
+
+    boolean hasProxy() {
+        return proxy != null && proxy.status().hasProxy();
     }
 
     boolean runs(Part part) {
         return running.containsKey(part);
     }
 
-    @Nullable InetSocketAddress adminAddress(Part part) {
-        return running.get(part) instanceof Child child ? child.service.adminAddress(part) : null;
+    Optional<String> managerMetrics() {
+        return Optional.ofNullable(manager).flatMap(HostedManager::metrics);
     }
 
-    /** Whether a process has finished its start, which one in a crash loop never does. */
-    boolean listens(Part part) {
-        return adminAddress(part) instanceof InetSocketAddress admin
-                && LinkProbe.of(admin.getHostString(), admin.getPort()) == LinkProbe.ACCEPTED;
+    /** Returns where the node or the proxy serves its metrics and health checks. */
+    @Nullable InetSocketAddress adminAddress(Part part) {
+        return adminAddresses.get(part);
     }
 
     /** Makes sure that one failing child no longer takes down the others. */
     void persist() {
-        running.values().forEach(child -> child.supervisor.persist());
+        persists = true;
+        running.values().forEach(Supervisor::persist);
     }
 
     void requireAlive() throws IOException {
-        if (running.values().stream().anyMatch(child -> child.supervisor.failure() != null)) {
+        if (running.values().stream().anyMatch(supervisor -> supervisor.failure() != null)) {
             throw new IOException("a process cannot start; see its messages above");
         }
     }
 
     @Override
     public void close() {
-        running.values().stream().distinct().forEach(child -> child.supervisor.close());
+        running.values().forEach(Supervisor::close);
         running.clear();
-        RELOADING.forEach(part -> notices.problem("reload of " + part, null));
+        adminAddresses.clear();
+        manager = null;
+        proxyReport.update(ChildStatus.NONE);
+        notices.rejectedFiles(Part.MANAGER, "");
     }
 }

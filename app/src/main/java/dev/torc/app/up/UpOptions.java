@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Stack;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Model.ArgSpec;
@@ -179,6 +181,21 @@ final class UpOptions {
             }
         }
         return proxyNeeds;
+    }
+
+    /** Returns this machine's address if an option gives it, or a peer's address is local. */
+    Optional<Peer> listedSelf(PeerList list, Predicate<Peer> isLocal) {
+        if (address() instanceof Peer given) {
+            return Optional.of(given);
+        }
+        List<Peer> local = list.current().stream()
+                .filter(peer -> peer.port() == port && isLocal.test(peer))
+                .toList();
+        if (local.size() > 1) {
+            throw new IllegalArgumentException(
+                    "several peers are this machine, " + local + "; choose one with --address");
+        }
+        return local.stream().findFirst();
     }
 
     boolean hasTls() {

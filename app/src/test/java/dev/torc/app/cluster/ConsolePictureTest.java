@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.app.console.Browser;
 import dev.torc.app.logging.LogProvider;
+import dev.torc.app.process.Supervisor;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
 import dev.torc.console.users.Trusted;
@@ -67,7 +68,9 @@ class ConsolePictureTest {
                     // the node ends without a reply
                 }
                 play(nodes, 12, false);
-                try (TryPart _ = TryPart.start(plan, "node-" + (lost.port() - plan.port() + 1))) {
+                try (Supervisor.Run _ = new TryParts(plan, _ -> {})
+                        .node(lost.port() - plan.port() + 1, true)
+                        .start(_ -> {})) {
                     play(nodes, 20, false);
                     play(nodes, 36, true);
                     browser.until("document.querySelector('.notice.hot') && document.querySelector('.operations')");

@@ -9,6 +9,7 @@ import dev.torc.topology.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class SettingProblemsTest {
@@ -31,7 +32,8 @@ class SettingProblemsTest {
     }
 
     private static String status(NodeSettings... nodes) {
-        return String.join("\n", new SettingProblems(TOPOLOGY, List.of(nodes)).lines());
+        return new SettingProblems(TOPOLOGY, List.of(nodes))
+                .advice().stream().map(Advice::text).collect(Collectors.joining("\n"));
     }
 
     @Test

@@ -34,7 +34,7 @@ import picocli.CommandLine;
 /** A cluster of one node in this process. */
 @Large
 class StartAndRestartTest {
-    private static final Set<String> WATCHED = Set.of(TryPart.class.getName(), "org.apache.zookeeper.ZooKeeper");
+    private static final Set<String> WATCHED = Set.of(TryParts.class.getName(), "org.apache.zookeeper.ZooKeeper");
     private static final Set<String> STARTERS = ConcurrentHashMap.newKeySet();
 
     /** A thread calls {@code childValue} when it creates another one. */

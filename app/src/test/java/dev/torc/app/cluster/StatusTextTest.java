@@ -45,7 +45,26 @@ class StatusTextTest {
     }
 
     private static String text(ClusterReport report) {
-        return String.join("\n", new StatusText(report, "shop", new ShownLoad(List.of())).lines());
+        return String.join("\n", new StatusText(health(report), "shop", new ShownLoad(List.of())).lines());
+    }
+
+    private static ClusterHealth health(ClusterReport report) {
+        return new ClusterHealth(report, new SettingProblems(report.topology(), List.of()), List.of());
+    }
+
+    @Test
+    void theMetricsAndTheLevelOfTheAdviceFollowTheState() {
+        ClusterHealth atRisk = health(report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100))));
+        assertThat(atRisk.metrics().lines().filter(line -> line.endsWith(" 1")))
+                .containsExactly("torc_shard_state{shard=\"shard-1\",state=\"at risk\"} 1");
+        assertThat(atRisk.advice()).map(Advice::level).containsExactly(Advice.Level.WARNING);
+
+        ClusterHealth review = health(report(Shard.State.REVIEW, Map.of("b", pulse("b.2", 0, 3_766))));
+        assertThat(review.metrics()).contains("state=\"review\"} 1", "torc_cluster_redundant 0");
+        assertThat(review.advice()).map(Advice::level).containsExactly(Advice.Level.CRITICAL);
+
+        assertThat(health(healthyBut(List.of())).advice()).isEmpty();
+        assertThat(health(healthyBut(List.of())).metrics()).contains("state=\"ok\"} 1", "torc_cluster_redundant 1");
     }
 
     @Test

@@ -51,8 +51,7 @@ import org.slf4j.LoggerFactory;
  * alike.
  *
  * <p>ZooKeeper ends its process where going on would do harm: when its disk is full, or when it cannot undo a change
- * that the others do not have. Whoever starts a server hands in what is done then. It must end the process, and
- * something else has to start it again.
+ * that the others do not have. Whoever starts a server must then close it or end the process, and may start a new one.
  *
  * <p>A directory belongs to one id and may be used on other hosts and ports later. If a majority of the directories is
  * empty, those servers found a new ensemble. The others never vote with them ({@link VoteFilter}), but set their state
@@ -109,7 +108,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
      * @param id place in the list of managers, from 1
      * @param directory directory for its data, created if missing
      * @param tls null for unencrypted connections; then whoever reaches its ports may join the ensemble
-     * @param onFailure gets the reason why the process must end now, on the thread that must not continue
+     * @param onFailure gets the reason why the server cannot continue, on one of its threads
      * @throws IOException if a port or the directory cannot be used; the message names it and the reason
      */
     public static EmbeddedZooKeeper start(

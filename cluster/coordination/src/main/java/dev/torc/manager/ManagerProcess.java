@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ public final class ManagerProcess implements AutoCloseable {
     private final NodeConnections nodes;
     private final Manager manager;
     private final @Nullable EnsembleCheck ensemble;
+    private final CoordinationSettings service;
     private volatile boolean active;
 
     /** The directory, while it is a copy that the nodes have not confirmed. Only the deciding thread uses it. */
@@ -39,7 +42,7 @@ public final class ManagerProcess implements AutoCloseable {
         decisions = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name(name).factory());
         String servers = settings.zookeeper() == null ? settings.managers().connectString() : settings.zookeeper();
-        CoordinationSettings service = new CoordinationSettings(
+        service = new CoordinationSettings(
                 servers,
                 settings.cluster(),
                 settings.tls(),
@@ -58,18 +61,31 @@ public final class ManagerProcess implements AutoCloseable {
         ensemble = server == null ? null : new EnsembleCheck(settings.id(), server, coordination);
     }
 
+    /** Starts a manager that halts the process if it fails. */
+    public static ManagerProcess start(ManagerSettings settings) throws IOException {
+        return start(settings, _ -> Runtime.getRuntime().halt(FAILED));
+    }
+
     /**
      * Starts a manager, and its coordination server unless the settings name other servers. It begins to decide as soon
      * as a majority of the managers runs.
      *
+     * @param onFailure gets the reason why the manager cannot continue. It must end the process, or have another thread
+     *     close the manager
      * @throws IOException if a port or the directory cannot be used; the message names it and the reason
      * @throws IllegalArgumentException if a setting is wrong
      */
-    public static ManagerProcess start(ManagerSettings settings) throws IOException {
+    public static ManagerProcess start(ManagerSettings settings, Consumer<String> onFailure) throws IOException {
+        AtomicBoolean hasFailed = new AtomicBoolean();
         EmbeddedZooKeeper server = settings.zookeeper() != null
                 ? null
                 : EmbeddedZooKeeper.start(
-                        settings.id(), settings.managers(), settings.directory(), settings.tls(), ManagerProcess::end);
+                        settings.id(), settings.managers(), settings.directory(), settings.tls(), reason -> {
+                            if (!hasFailed.getAndSet(true)) {
+                                LOG.error("{}. This manager is exiting and must be restarted", reason);
+                            }
+                            onFailure.accept(reason);
+                        });
         try {
             boolean isCopy = server != null && DirectoryIdentity.hasChanged(settings.directory());
             if (server != null && !isCopy) {
@@ -89,12 +105,6 @@ public final class ManagerProcess implements AutoCloseable {
             }
             throw e;
         }
-    }
-
-    /** Ends the process at once, without the steps of an ordinary shutdown. */
-    private static void end(String reason) {
-        LOG.error("{}. This manager is exiting and must be restarted", reason);
-        Runtime.getRuntime().halt(FAILED);
     }
 
     /** Runs an action on the thread that decides. */
@@ -135,6 +145,13 @@ public final class ManagerProcess implements AutoCloseable {
             server.readdress(managers);
             coordination.readdress(managers.connectString());
         }
+    }
+
+    /** Returns how a tool reaches the coordination service now. */
+    public CoordinationSettings coordinationSettings() {
+        String servers = server == null ? service.servers() : server.managers().connectString();
+        return new CoordinationSettings(
+                servers, service.cluster(), service.tls(), service.timeoutMillis(), service.currentPassword());
     }
 
     /** Returns whether this manager is the active one. */

@@ -70,6 +70,7 @@ public final class ProxyServer implements AutoCloseable {
     /** The node whose event loops serve this proxy, or null if it has its own. */
     private final @Nullable TorcServer node;
 
+    private final List<String> portProblems = new ArrayList<>();
     private final List<Integer> divertedTlsPorts = new ArrayList<>();
     private final @Nullable Listener plain;
     private final @Nullable Listener encrypted;
@@ -234,6 +235,16 @@ public final class ProxyServer implements AutoCloseable {
                 discovery, listener.port(), clientPort, pages, this::isReady, other -> topology.isDown(other));
     }
 
+    /** Returns a sentence for each optional port that could not be opened. */
+    public List<String> portProblems() {
+        return List.copyOf(portProblems);
+    }
+
+    /** Returns how many clients have been disconnected for lack of memory. */
+    public long evictedClients() {
+        return state.budgets().disconnectedClients();
+    }
+
     /** Returns null if the port is off or unavailable. A real Sentinel may still have it during a migration. */
     private @Nullable Listener tryListen(int port, String clients, String option) {
         try {
@@ -242,12 +253,10 @@ public final class ProxyServer implements AutoCloseable {
             }
             return listen(port, tlsPort() != 0);
         } catch (IOException e) {
-            LOG.warn(
-                    "Port {} is unavailable, so {} are not served. Free it and restart, or choose another {} on all machines: {}",
-                    port,
-                    clients,
-                    option,
-                    e.getMessage());
+            String problem = "Port " + port + " is unavailable, so " + clients + " are not served. Free it and restart,"
+                    + " or choose another " + option + " on all machines: " + e.getMessage();
+            LOG.warn("{}", problem);
+            portProblems.add(problem);
             return null;
         }
     }

@@ -7,6 +7,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** What the clients of all event loops share. The one that takes the most of a full budget is closed. Any thread. */
 public final class Budgets {
+    /** Counts every disconnect for lack of memory, whichever budget was full. */
+    final LongAdder disconnected = new LongAdder();
+
     final LongAdder evictedClients = new LongAdder();
     final LongAdder evictedSubscribers = new LongAdder();
     final LongAdder rejectedSubscribers = new LongAdder();
@@ -26,6 +29,10 @@ public final class Budgets {
         unfinished.limit(bytes - bytes / 4);
     }
 
+    public long disconnectedClients() {
+        return disconnected.sum();
+    }
+
     FairShare.Claim ofUnfinished(Client client) {
         return claim(unfinished, client, "its unfinished requests take the most memory");
     }
@@ -37,6 +44,6 @@ public final class Budgets {
     private static FairShare.Claim claim(FairShare share, Client client, String reason) {
         QuotaOwner holder = QuotaOwner.of(
                 Tenant.nameOf(client.state().tenant()), client.connection().remoteAddress(), client.id());
-        return share.claim(holder, () -> client.connection().loop().execute(() -> client.breakOff(reason)));
+        return share.claim(holder, () -> client.connection().loop().execute(() -> client.evict(reason)));
     }
 }

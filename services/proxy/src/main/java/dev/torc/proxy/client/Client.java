@@ -274,7 +274,7 @@ class Client implements ConnectionHandler {
     /** Frees the requests that have not run. The connection closes, after an error if one of them awaits a reply. */
     private void rejectInput(String reason) {
         if (input.isEmpty() || isDiscarding || !speaksResp()) {
-            breakOff(reason);
+            evict(reason);
         } else {
             isDiscarding = true;
             new OversizedRequest(this, needed - input.length()).skip();
@@ -612,6 +612,14 @@ class Client implements ConnectionHandler {
     @Override
     public boolean wantsClose() {
         return broken || closing && queue.isEmpty();
+    }
+
+    /** Closes the connection immediately, for lack of memory. */
+    void evict(String reason) {
+        if (!broken) {
+            loop.proxy().budgets().disconnected.increment();
+        }
+        breakOff(reason);
     }
 
     /** Closes the connection at once, because a reply is lost. */

@@ -445,7 +445,7 @@ final class Dispatcher {
         if (from.isComplete()) {
             send(client, request, from.address(), from.length());
         } else {
-            client.breakOff("there is no memory for its request");
+            client.evict("there is no memory for its request");
         }
         from.clear();
     }
@@ -466,7 +466,7 @@ final class Dispatcher {
             request.keyWord = 0; // the key's index in the client's words does not hold for other bytes
             begin(client, request, both.address(), both.length());
         } else {
-            client.breakOff("there is no memory for its request");
+            client.evict("there is no memory for its request");
         }
         both.clear();
     }
@@ -479,7 +479,7 @@ final class Dispatcher {
             if (request.keep(loop.memory().pool(), address, length)) {
                 client.queue().failed(request, Request.Fate.NOT_EXECUTED, problem);
             } else {
-                client.breakOff("there is no memory for its request");
+                client.evict("there is no memory for its request");
             }
         }
     }

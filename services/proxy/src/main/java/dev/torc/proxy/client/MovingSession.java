@@ -394,7 +394,7 @@ final class MovingSession implements SessionUser {
         loop.stats().repeated += pending.count();
         if (resolvedRequest != null && !pending.replaceFirst(resolvedRequest)) {
             close();
-            client.breakOff("there is no memory for its request");
+            client.evict("there is no memory for its request");
         }
         resolvedRequest = null;
         retry();

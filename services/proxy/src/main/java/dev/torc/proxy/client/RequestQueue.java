@@ -251,7 +251,7 @@ final class RequestQueue {
     void answer(byte[] reply) {
         if (head == null) {
             if (!muted && !output.append(reply)) {
-                client.breakOff("there is no memory for its replies");
+                client.evict("there is no memory for its replies");
             }
             return;
         }
@@ -554,7 +554,7 @@ final class RequestQueue {
             finish(request, copy.first(), copy.length());
             copy.release();
         } else {
-            client.breakOff("there is no memory for its replies");
+            client.evict("there is no memory for its replies");
         }
     }
 
@@ -580,13 +580,13 @@ final class RequestQueue {
         if (output.length() + heldBytes + gatheredBytes + length
                 > Math.max(KEPT_LEAST, loop.memory().free())) {
             // memory is short, and other clients need some too
-            client.breakOff("its unread replies take as much memory as is left");
+            client.evict("its unread replies take as much memory as is left");
             return;
         }
         if (request != head) {
             heldBytes += length;
             if (!request.hold(loop.memory().pool(), address, length)) {
-                client.breakOff("there is no memory for its replies");
+                client.evict("there is no memory for its replies");
             }
             return;
         }
@@ -612,7 +612,7 @@ final class RequestQueue {
         }
         gatheredBytes = merge == null ? 0 : merge.heldBytes();
         if (!written) {
-            client.breakOff("there is no memory for its replies");
+            client.evict("there is no memory for its replies");
         }
     }
 

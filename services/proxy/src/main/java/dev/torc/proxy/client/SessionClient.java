@@ -257,7 +257,7 @@ final class SessionClient extends Client implements SessionCarrier {
 
     private void requireMemory(boolean hadRoom) {
         if (!hadRoom) {
-            breakOff("there is no memory for its requests or replies");
+            evict("there is no memory for its requests or replies");
         }
     }
 

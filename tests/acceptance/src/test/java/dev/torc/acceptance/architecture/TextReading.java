@@ -42,7 +42,6 @@ final class TextReading {
             entry("dev.torc.server.OomScore", KERNEL),
             entry("dev.torc.server.OpenFileLimit", KERNEL),
             entry("dev.torc.server.JvmProcess", KERNEL),
-            entry("dev.torc.app.cluster.SupervisedPart", LOG),
             entry("dev.torc.app.up.UpDirectory", OWN),
             entry("dev.torc.app.up.StoredData", OWN),
             entry("dev.torc.relay.LocalBroker", LOG),

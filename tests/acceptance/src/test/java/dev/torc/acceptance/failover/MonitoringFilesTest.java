@@ -103,7 +103,7 @@ class MonitoringFilesTest {
             TestCluster.await("the manager says that it decides")
                     .ignoreExceptions()
                     .untilAsserted(() -> assertThat(TestCluster.metricsAt(managerPort))
-                            .contains("\ntorc_manager_active 1", "\ntorc_manager_cut_off 0"));
+                            .contains("\ntorc_manager_active 1", "\ntorc_manager_cut_off 0", "state=\"ok\"} 1"));
             try (RespConnection client = cluster.connect(cluster.primary())) {
                 TestCluster.await("a write")
                         .until(() -> !client.call("SET", "a", "1").isError());

@@ -214,13 +214,13 @@ final class UpOperationsRun {
 
     private void freeze(String one) throws Exception {
         List<ProcessHandle> children = machines.children(one);
+        assertThat(children).as("the node is the only child").hasSize(1);
         for (ProcessHandle child : children) {
             machines.run(one, "kill -STOP " + child.pid());
         }
         operator.awaitHealth(one, 503);
         hosts.await("the frozen processes are killed", () -> children.stream().noneMatch(ProcessHandle::isAlive));
         machines.awaitLine(one, "The node is frozen");
-        machines.awaitLine(one, "The manager is frozen");
     }
 
     private void wipe(String one, List<String> two) throws Exception {
