@@ -3,11 +3,13 @@ package dev.torc.app.cluster;
 import dev.torc.console.actions.Action;
 import dev.torc.console.actions.ClusterControl;
 import dev.torc.console.live.ManagerView;
+import dev.torc.console.live.ManagerView.Notice;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.terminal.Problem;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
@@ -33,13 +35,22 @@ public final class ConsoleControl implements ClusterControl {
 
     private final ClusterObserver observer;
     private final NodeAccess nodes;
+    private final MachineProblems machine;
+    private final HealthWatch watch;
 
     /** The load that a preview showed, so that what follows is what was shown. */
     private @Nullable LoadBalance balance;
 
-    private ConsoleControl(ClusterObserver observer, NodeAccess nodes) {
+    private ConsoleControl(ClusterObserver observer, NodeAccess nodes, MachineProblems machine) {
         this.observer = observer;
         this.nodes = nodes;
+        this.machine = machine;
+        watch = new HealthWatch(observer, machine);
+    }
+
+    /** Connects for a console that knows no machine of {@code torc up}. */
+    public static ClusterControl open(Map<String, String> settings, NodeAccess nodes) throws IOException {
+        return open(settings, nodes, new MachineProblems());
     }
 
     /**
@@ -47,7 +58,8 @@ public final class ConsoleControl implements ClusterControl {
      *
      * @param settings of the node, those of its cluster and of its ciphers
      */
-    public static ClusterControl open(Map<String, String> settings, NodeAccess nodes) throws IOException {
+    public static ClusterControl open(Map<String, String> settings, NodeAccess nodes, MachineProblems machine)
+            throws IOException {
         String password = settings.getOrDefault("cluster-password", "");
         String keys = settings.getOrDefault("cluster-tls-keys", "");
         String trusted = settings.getOrDefault("cluster-tls-trusted", "");
@@ -63,12 +75,19 @@ public final class ConsoleControl implements ClusterControl {
                 password.isEmpty() ? null : password,
                 tls,
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
-        return new ConsoleControl(new ClusterObserver(managers, nodes.user() == null ? nodes.password() : null), nodes);
+        return new ConsoleControl(
+                new ClusterObserver(managers, nodes.user() == null ? nodes.password() : null), nodes, machine);
     }
 
     @Override
     public ManagerView look() throws IOException {
-        ClusterReport report = observer.look();
+        ClusterHealth health;
+        try {
+            health = watch.look(nodes);
+        } catch (IOException e) {
+            return withoutManagers(e);
+        }
+        ClusterReport report = health.report();
         Topology topology = report.topology();
         Map<String, String> names = new HashMap<>();
         Map<String, Object> states = new LinkedHashMap<>();
@@ -83,7 +102,26 @@ public final class ConsoleControl implements ClusterControl {
         more.put(
                 "spares",
                 report.spares().stream().map(node -> spare(report, node)).toList());
-        return new ManagerView(names, more);
+        return new ManagerView(names, more, notices(health.advice()));
+    }
+
+    private ManagerView withoutManagers(IOException failure) throws IOException {
+        String reason = Problem.of(failure).split("\\. ", 2)[0]; // the rest suggests options of 'torc cluster'
+        List<Advice> advice = new ArrayList<>(MachineProblems.advice(machine.read()));
+        advice.addFirst(Advice.ofManagers(
+                Advice.Level.CRITICAL,
+                "The managers do not answer: " + reason + ". Without a majority of them, nobody can write."
+                        + " Start them, or check the network."));
+        return new ManagerView(Map.of(), Map.of(), notices(advice));
+    }
+
+    /** Leaves out the eviction warnings, which the console gets from any server, for each user's permissions. */
+    private static List<Notice> notices(List<Advice> advice) {
+        return advice.stream()
+                .filter(each -> each.source() != Advice.Source.EVICTION)
+                .map(each -> new Notice(
+                        ClusterText.of(each.level()), each.text(), each.source() == Advice.Source.CONFIGURATION))
+                .toList();
     }
 
     private static Map<String, Object> spare(ClusterReport report, Node node) {

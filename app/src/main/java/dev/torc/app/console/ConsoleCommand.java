@@ -1,6 +1,7 @@
 package dev.torc.app.console;
 
 import dev.torc.app.cluster.ConsoleControl;
+import dev.torc.app.cluster.MachineProblems;
 import dev.torc.app.process.Signals;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
@@ -72,6 +73,9 @@ public final class ConsoleCommand extends TerminalCommand {
     @Mixin
     private ServerOptions nodes = ServerOptions.server().withoutSentinel();
 
+    @Mixin
+    private MachineProblems machine = new MachineProblems();
+
     @Override
     protected int work() throws IOException, InterruptedException {
         CountDownLatch end = Signals.latch("INT", "TERM");
@@ -96,7 +100,7 @@ public final class ConsoleCommand extends TerminalCommand {
                 isReadOnly,
                 () -> who,
                 environment,
-                ConsoleControl::open,
+                (settings, access) -> ConsoleControl.open(settings, access, machine),
                 backups,
                 List.of(nodes.loginArguments())));
         console.watchFromNow();

@@ -5,6 +5,7 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.users.Right;
 import dev.torc.console.users.User;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,9 @@ public final class LiveApi {
                 .take((view.watches().size() + points * view.members().shards().size()) * FIGURES_BYTES);
         ClusterJson json = new ClusterJson(
                 view, known, node -> user.mayAt(node, Right.HOT_KEYS), node -> user.mayAt(node, Right.LARGEST_KEYS));
-        exchange.reply(200, json.toMap(since));
+        Map<String, Object> data = json.toMap(since);
+        data.put("advice", known.advice(known.showsConfiguration() && user.may(Right.OPERATE)));
+        exchange.reply(200, data);
     }
 
     private Watcher.View view(ManagerView known) throws Problem {

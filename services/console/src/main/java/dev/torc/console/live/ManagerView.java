@@ -1,5 +1,6 @@
 package dev.torc.console.live;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -7,7 +8,25 @@ import java.util.Map;
  *
  * @param names of the shards, by the ids of their nodes
  * @param more for the picture, by name
+ * @param notices the advice of {@code torc cluster status}
  */
-public record ManagerView(Map<String, String> names, Map<String, Object> more) {
-    public static final ManagerView NONE = new ManagerView(Map.of(), Map.of());
+public record ManagerView(Map<String, String> names, Map<String, Object> more, List<Notice> notices) {
+    public static final ManagerView NONE = new ManagerView(Map.of(), Map.of(), List.of());
+
+    /**
+     * @param level note, warning or critical
+     * @param showsConfiguration whether only users who may read the settings may see it
+     */
+    public record Notice(String level, String text, boolean showsConfiguration) {}
+
+    boolean showsConfiguration() {
+        return notices.stream().anyMatch(Notice::showsConfiguration);
+    }
+
+    List<Map<String, String>> advice(boolean mayReadSettings) {
+        return notices.stream()
+                .filter(notice -> mayReadSettings || !notice.showsConfiguration)
+                .map(notice -> Map.of("level", notice.level, "text", notice.text))
+                .toList();
+    }
 }

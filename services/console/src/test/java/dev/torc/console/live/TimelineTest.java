@@ -118,7 +118,7 @@ class TimelineTest {
         }
         first = List.of(1, 3);
         rounds(1);
-        tracks.getLast().learnName(new ManagerView(Map.of("n40", "shard-7"), Map.of()));
+        tracks.getLast().learnName(new ManagerView(Map.of("n40", "shard-7"), Map.of(), List.of()));
         assertThat(events("text"))
                 .containsExactly("2,000 slots moved from shard-1 to shard-7.", "h:3 joined.", "h:2 left.");
     }

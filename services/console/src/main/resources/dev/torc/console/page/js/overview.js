@@ -63,7 +63,7 @@ function objectives(state) {
 // ---- what needs attention
 
 function news(state, session) {
-  const notices = sourceNotices(state);
+  const notices = [...state.advice.map(adviceNotice), ...sourceNotices(state)];
   for (const shard of state.shards) {
     if (shard.hotter) {
       notices.push(hotNotice(shard, state, session));
@@ -80,22 +80,20 @@ function news(state, session) {
           h('strong', {}, `${shard.id}: ${message} `), keys ? `Largest: ${keys}. ` : '', remedy)));
     }
     const down = shard.nodes.filter(node => node.health === 'failed');
-    if (down.length) {
+    if (down.length && !state.states) { // otherwise the advice names them
       notices.push(h('div', {class: 'notice bad'}, h('div', {},
           h('strong', {}, `${shard.id}: ${down.map(node => node.address).join(', ')} ${down.length === 1 ? 'does' : 'do'} not answer. `),
           down[0].role === 'primary' ? 'A replica takes over within seconds, if there is one.' : 'The other nodes keep serving.')));
     }
   }
-  if (state.moves?.length) {
-    const slots = state.moves.reduce((sum, move) => sum + move.count, 0);
-    notices.push(h('div', {class: 'notice'}, h('div', {}, h('strong', {}, `${plural(slots, 'slot is', 'slots are')} moving. `),
-        state.moves.slice(0, 4).map(move => `${move.from} → ${move.to}`).join(', '))));
-  }
-  for (const manager of state.missingManagers ?? []) {
-    notices.push(h('div', {class: 'notice warm'}, h('div', {}, h('strong', {}, `Manager ${manager} does not answer. `),
-        'Start it: without a majority of the managers nobody can write.')));
-  }
   return notices;
+}
+
+const LEVELS = {note: '', warning: 'warm', critical: 'bad'};
+
+/** A paragraph of 'torc cluster status'. */
+function adviceNotice({level, text}) {
+  return h('div', {class: `notice advice ${LEVELS[level]}`}, h('div', {}, text));
 }
 
 /** What helps a shard that stands out. */
@@ -157,13 +155,15 @@ function shardList(state, session) {
 
 function shardRow(shard, i, state, session) {
   const load = shard.load;
+  const health = state.states?.[shard.id];
   const most = Math.max(1, ...state.shards.map(other => other.load?.operationsPerSecond ?? 0));
   const full = load?.maxBytes ? load.usedBytes / load.maxBytes : 0;
   const swatch = h('span', {class: 'swatch', style: {background: shardColor(i, shard)}});
   return h('tr', {class: shard.hotter ? 'hot' : '', 'data-shard': shard.id},
       h('th', {scope: 'row'}, swatch, shard.id,
           shard.hotter && h('span', {class: 'flame'}, 'hot'),
-          h('small', {}, state.cluster ? plural(shard.slotCount, 'slot') : '')),
+          h('small', {}, state.cluster ? plural(shard.slotCount, 'slot') : ''),
+          health && h('small', {class: `health ${health === 'ok' ? '' : 'unwell'}`}, health)),
       h('td', {'data-name': 'Operations'}, load && h('div', {class: 'meter'},
           h('span', {style: {width: `${100 * load.operationsPerSecond / most}%`, background: shardColor(i, shard)}})),
       load ? `${number(load.operationsPerSecond)}/s` : '–'),
