@@ -100,6 +100,7 @@ public final class Logging {
         lines.setContext(context());
         lines.start();
         AsyncAppender queue = new AsyncAppender();
+        queue.setContext(context());
         queue.setQueueSize(QUEUED_LINES);
         queue.setDiscardingThreshold(0);
         queue.addAppender(lines);
