@@ -12,6 +12,10 @@ public final class SecuritySettings extends SettingGroup {
     public final TextSetting extraPassword =
             text(own("extra-password", "Second password that is accepted besides requirepass during a rotation")
                     .asSensitive());
+    public final TextSetting directPasswords = text(own(
+                    "direct-passwords",
+                    "SHA-256 digests of the only passwords that log in as the default user without a proxy; empty: all of that user's")
+            .asSensitive());
     public final ChoiceSetting enableProtectedConfigs = choice(
             used(
                             "enable-protected-configs",

@@ -30,8 +30,8 @@ public final class RightsProbe {
             "JSON.SET key $ 0",
             UNLINK,
             "PEXPIRE key 1",
-            "TAG key x",
-            "INVALIDATE TAG x",
+            "TAG key key",
+            "INVALIDATE TAG key",
             "TORC SPREAD key",
             "CLIENT KILL ID 0");
 

@@ -11,6 +11,18 @@ public enum Trait {
     NO_VALUES,
     /** The command uses every database, so a user who has only some may not run it. */
     ALL_DATABASES,
+    /** The command may change keys that it does not name, so it requires write permission on all keys. */
+    CHANGES_ANY_KEY,
+
+    /** The command's second argument is a pattern of keys to delete. It requires write permission on all matches. */
+    NAMES_PATTERN,
+
+    /** The command's arguments from the second on are tags. */
+    NAMES_TAGS,
+
+    /** The command has the option TAGS. */
+    TAGS_OPTION,
+
     /** The command's handler finds keys that no argument names, and checks the rights and the slot of each. */
     CHECKS_KEYS,
 

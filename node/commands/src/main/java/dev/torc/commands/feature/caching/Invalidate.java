@@ -4,6 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.stats.RegionWait;
+import dev.torc.commands.feature.users.User;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.InvalidationRequest;
@@ -96,8 +98,10 @@ final class Invalidate {
     }
 
     static void status(Call call) {
-        List<PatternInvalidations.Progress> patterns =
-                PatternInvalidations.of(call.server()).progress();
+        User user = Users.of(call.server()).limiting(call.client());
+        List<PatternInvalidations.Progress> patterns = PatternInvalidations.of(call.server()).progress().stream()
+                .filter(each -> user == null || user.maySeePattern(each.db(), each.pattern()))
+                .toList();
         Reply reply = call.reply();
         reply.map(2);
         reply.field("tags", call.keyspace().invalidations().figures().remembered());

@@ -6,10 +6,16 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.feature.tracking.ClientTracking;
+import dev.torc.commands.feature.users.User;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** CLIENT POSITION and MISSED: let a client with a near cache recover from a broken link. */
 final class ChangesCommands {
@@ -57,7 +63,23 @@ final class ChangesCommands {
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(missed.position());
-        reply.bulks(missed.tags() && !looksForItsKeys(call) ? null : missed.keys());
+        reply.bulks(missed.tags() && !looksForItsKeys(call) ? null : readable(call, missed.keys()));
+    }
+
+    /** The names come from all databases, so a user who has only some learns nothing, and must drop its cache. */
+    private static @Nullable List<byte[]> readable(Call call, @Nullable List<byte[]> keys) {
+        User user = Users.of(call.server()).limiting(call.client());
+        if (keys == null || keys.isEmpty() || user == null) {
+            return keys;
+        }
+        if (!user.hasAllDatabases()) {
+            return null;
+        }
+        return user.readableKeys(call.db()) instanceof Predicate<String> isReadable
+                ? keys.stream()
+                        .filter(key -> isReadable.test(new String(key, StandardCharsets.ISO_8859_1)))
+                        .toList()
+                : keys;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.users;
 
+import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -9,6 +10,46 @@ record KeyPattern(byte[] glob, boolean reads, boolean writes) {
     /** Returns whether the pattern allows a use of a key. */
     boolean allows(long key, int length, boolean read, boolean write) {
         return (reads || !read) && (writes || !write) && Glob.matches(glob, key, length, false);
+    }
+
+    /** Returns whether the pattern allows writing every key that another pattern matches. */
+    boolean writesAllMatches(long other, int length) {
+        int prefix = prefixLength();
+        if (prefix >= 0) {
+            return writes && startsWith(other, length, glob, prefix);
+        }
+        byte[] text = Memory.toArray(other, length);
+        return writes
+                && (Arrays.equals(glob, text) || (literalLength(text) == length && allows(other, length, false, true)));
+    }
+
+    /** Returns whether the pattern allows writing every key that begins with a name and a colon. */
+    boolean writesAllKeysOf(long name, int length) {
+        int prefix = prefixLength();
+        boolean endsWithColon = prefix == length + 1 && glob[length] == ':';
+        return writes && prefix >= 0 && startsWith(name, length, glob, endsWithColon ? length : prefix);
+    }
+
+    /** Returns the length of PREFIX if the pattern is {@code PREFIX*} without other wildcards, and otherwise -1. */
+    private int prefixLength() {
+        int literal = literalLength(glob);
+        return literal == glob.length - 1 && glob[literal] == '*' ? literal : -1;
+    }
+
+    private static int literalLength(byte[] pattern) {
+        int length = 0;
+        while (length < pattern.length && "*?[\\".indexOf(pattern[length]) < 0) {
+            length++;
+        }
+        return length;
+    }
+
+    static boolean startsWith(long text, int length, byte[] prefix, int prefixLength) {
+        int same = 0;
+        while (same < Math.min(length, prefixLength) && Memory.getByte(text + same) == prefix[same]) {
+            same++;
+        }
+        return same == prefixLength;
     }
 
     boolean isEverything() {

@@ -242,6 +242,10 @@ final class Permissions {
         return databases.has(db) ? keys.stream() : Stream.empty();
     }
 
+    boolean hasAllDatabases() {
+        return databases.isEverything();
+    }
+
     boolean allowsCommand(CommandSpec spec) {
         return commands.allows(spec);
     }
@@ -275,6 +279,11 @@ final class Permissions {
                 return Verdict.KEY;
             }
         }
+        int unnamed = firstDeniedBeyondKeys(spec, arguments);
+        if (unnamed >= 0) {
+            wrong[0] = unnamed;
+            return Verdict.KEY;
+        }
         if (!allChannels) {
             int last = spec.has(Trait.SUBSCRIBES) ? arguments.count() - 1 : spec.has(Trait.PUBLISHES) ? 1 : 0;
             for (int i = 1; i <= last; i++) {
@@ -287,11 +296,27 @@ final class Permissions {
         return Verdict.ALLOWED;
     }
 
+    /** Returns the position of the argument by which a command reaches keys that it may not write, or -1. */
+    private int firstDeniedBeyondKeys(CommandSpec spec, Arguments arguments) {
+        if (spec.has(Trait.CHANGES_ANY_KEY)) {
+            return keys.stream().anyMatch(pattern -> pattern.writes() && pattern.matchesAll()) ? -1 : 0;
+        }
+        if (spec.has(Trait.NAMES_PATTERN)) {
+            return writesAllMatches(arguments.address(2), arguments.length(2)) ? -1 : 2;
+        }
+        return TagNames.firstDenied(spec, arguments, keys);
+    }
+
+    private boolean writesAllMatches(long glob, int length) {
+        return keys.stream().anyMatch(pattern -> pattern.writesAllMatches(glob, length));
+    }
+
     /** Returns whether a command is allowed on its only key, whichever access to it the arguments imply. */
     boolean allowsShort(CommandSpec spec, Arguments arguments, int db) {
         return commands.allows(spec)
                 && databases.allow(spec, arguments, db)
-                && allowsKey(arguments, spec.firstKey(), true, true);
+                && allowsKey(arguments, spec.firstKey(), true, true)
+                && firstDeniedBeyondKeys(spec, arguments) < 0;
     }
 
     private boolean allowsKey(Arguments arguments, KeyPositions found, int i) {

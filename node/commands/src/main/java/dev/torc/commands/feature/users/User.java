@@ -4,6 +4,7 @@ import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Digests;
 import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;
@@ -277,6 +278,19 @@ public final class User {
     /** Returns which keys of a database the user may write by any set of its rights. */
     public Predicate<String> writableKeys(int db) {
         return matching(keysIn(db).filter(KeyPattern::writes).toList());
+    }
+
+    /** Returns whether the user may read all keys of a database, or delete all that match a pattern. */
+    public boolean maySeePattern(int db, byte[] glob) {
+        try (NativeBuffer copy = NativeBuffer.copyOf(new String(glob, StandardCharsets.ISO_8859_1))) {
+            return readableKeys(db) == null
+                    || keysIn(db).anyMatch(pattern -> pattern.writesAllMatches(copy.address(), glob.length));
+        }
+    }
+
+    /** Returns whether the user's key patterns are the same in all databases. */
+    public boolean hasAllDatabases() {
+        return allRights().allMatch(Permissions::hasAllDatabases);
     }
 
     private Stream<KeyPattern> keysIn(int db) {

@@ -8,6 +8,7 @@ import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.pubsub.Kind;
 import dev.torc.commands.feature.pubsub.Subscriptions;
+import dev.torc.protocol.text.Digests;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -121,7 +123,13 @@ public final class Users {
 
     /** Logs a client in if name and password are right. */
     public LogIn logIn(Client client, String name, byte[] password) {
-        return logIn(client, name, user -> gate.isOpen() && user.accepts(password));
+        return logIn(client, name, user -> gate.isOpen() && user.accepts(password) && opensOwnPort(name, password));
+    }
+
+    /** A password that ACL SETUSER has given the default user may be meant only for applications behind a proxy. */
+    private boolean opensOwnPort(String name, byte[] password) {
+        String digests = server.settings().security.directPasswords.value();
+        return !name.equals(User.DEFAULT) || digests.isEmpty() || digests.contains(Digests.hex("SHA-256", password));
     }
 
     /** Logs a client in whose certificate has this name, if the user is on. Call it by {@link UserGate#whenOpen}. */
@@ -182,6 +190,13 @@ public final class Users {
         User user = find(client.user());
         CommandSpec spec = table.lookupFullName(command);
         return spec != null && (client.member() || user != null && user.mayRunOnAllKeys(spec));
+    }
+
+    /** Returns the user whose permissions limit a client, or null for a member of the cluster. */
+    public @Nullable User limiting(Client client) {
+        return client.member()
+                ? null
+                : Objects.requireNonNullElseGet(find(client.user()), () -> new User("", table, false));
     }
 
     /** Returns all users, ordered by name. */
