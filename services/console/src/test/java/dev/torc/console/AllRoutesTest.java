@@ -139,9 +139,11 @@ class AllRoutesTest {
     @Test
     void aLoginThatOnlyLooksChangesNothingByAnyRoute() throws Exception {
         String login = "{\"user\": \"ann\", \"password\": \"secret\", \"readOnly\": true}";
-        String token = "Bearer "
-                + RunningConsole.map(console.json("POST", "/v1/session", login)).get("token");
         for (Route route : routes) {
+            // A new token each time, because logging in again ends the previous one.
+            String token = "Bearer "
+                    + RunningConsole.map(console.json("POST", "/v1/session", login))
+                            .get("token");
             boolean looks = route.effect() == Effect.LOOKS || route.effect() == Effect.LOGS_IN;
             assertThat(status(route, token) == 403).as("%s is refused", route).isEqualTo(!looks);
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
+import dev.torc.settings.Settings;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -53,6 +54,36 @@ class LoginsTest {
             assertThat(map(console.as(token, "GET", "/v1/session", "")).get("operate"))
                     .isEqualTo(false);
         }
+    }
+
+    @Test
+    void switchingUsersEndsThePreviousToken() throws Exception {
+        console.setUser("ann", "~* +@all");
+        console.setUser("bob", "~* +get");
+        String token = console.bearer("ann", "secret");
+
+        map(console.as(token, "POST", "/v1/session", "{\"user\": \"bob\", \"password\": \"secret\"}"));
+
+        assertThat(act(token)).isEqualTo(401);
+    }
+
+    @Test
+    void aReadOnlySessionSeesNoSensitiveSetting() throws Exception {
+        String login = "Bearer "
+                + map(console.json("POST", "/v1/session", "{\"user\": \"\", \"password\": \"\", \"readOnly\": true}"))
+                        .get("token");
+        Settings settings = new Settings(".");
+
+        Object reply = map(console.as(login, "POST", "/v1/command", "{\"command\": [\"CONFIG\", \"GET\", \"*\"]}"))
+                .get("reply");
+
+        assertThat(((List<?>) reply).stream().map(String::valueOf))
+                .contains("maxmemory")
+                .noneMatch(word ->
+                        settings.names().contains(word) && settings.isSensitive(word) && !word.endsWith("user"));
+        assertThat(console.as(login, "POST", "/v1/command", "{\"command\": [\"ACL\", \"LIST\"]}")
+                        .statusCode())
+                .isEqualTo(403);
     }
 
     @ParameterizedTest

@@ -55,7 +55,6 @@ final class CommandTable {
     private static final Set<String> HARMLESS = Set.of(
             "acl|cat",
             "acl|help",
-            "acl|list",
             "acl|users",
             "acl|whoami",
             "client|id",

@@ -76,9 +76,27 @@ public final class ShellApi {
             reply = commands.alone(node, sent);
         }
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
-        data.put("reply", json(checked(reply), isTyped));
+        Object shown = json(checked(reply), isTyped);
+        data.put("reply", user.isReadOnly() && info.name().equals("config|get") ? withoutSecrets(reply) : shown);
         data.put("node", node.address());
         return data;
+    }
+
+    /** Leaves the passwords out of a reply to CONFIG GET, because they would let a read-only session change things. */
+    private static List<Object> withoutSecrets(RespValue settings) throws IOException {
+        List<Object> pairs = new ArrayList<>();
+        for (int i = 0; i + 1 < settings.items().size(); i += 2) {
+            if (!isSecret(settings.item(i).text())) {
+                pairs.add(Bytes.toJson(settings.item(i)));
+                pairs.add(Bytes.toJson(settings.item(i + 1)));
+            }
+        }
+        return pairs;
+    }
+
+    /** Goes by the setting's name, because the server may be Redis or Valkey. */
+    private static boolean isSecret(String setting) {
+        return setting.matches("(?i).*(pass(words?)?|auth)");
     }
 
     private static byte @Nullable [] key(Commands commands, CommandTable.Info info, List<byte[]> words)

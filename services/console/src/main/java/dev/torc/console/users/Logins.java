@@ -182,8 +182,13 @@ public final class Logins implements AutoCloseable {
         }
     }
 
-    /** Sets the page's cookie, and returns its token for programs that send it themselves. */
-    public String begin(Exchange exchange, User user) {
+    /**
+     * Ends the request's token, sets the page's cookie, and returns the new token for programs that send it themselves.
+     */
+    public String begin(Exchange exchange, User user) throws Problem {
+        if (Claim.of(exchange) instanceof Claim.Token previous) {
+            tokens.end(previous.text());
+        }
         String token = tokens.begin(user.credentials(), user.isReadOnly());
         Claim.setCookie(exchange, token);
         LOG.info("{} logged in to the console{}", user.name(), user.isReadOnly() ? ", read-only" : "");
