@@ -23,6 +23,12 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code torc proxy}, from the command line and from a file. */
 final class ProxyOptions {
+    /** Spelled as in redis.conf. */
+    private enum YesOrNo {
+        yes,
+        no
+    }
+
     @Option(names = "--port", paramLabel = "N", description = "client port; 0 disables it (default: ${DEFAULT-VALUE})")
     private int port = 6379;
 
@@ -31,6 +37,12 @@ final class ProxyOptions {
             paramLabel = "ADDRESS",
             description = "listen addresses: * for all of IPv4, '* -::*' with IPv6 (default: ${DEFAULT-VALUE})")
     private String bind = "127.0.0.1";
+
+    @Option(
+            names = "--protected-mode",
+            paramLabel = "yes|no",
+            description = "refuse other machines while clients need no password (default: ${DEFAULT-VALUE})")
+    private YesOrNo protectedMode = YesOrNo.yes;
 
     @Mixin
     private BackendOptions cluster = new BackendOptions();
@@ -202,7 +214,8 @@ final class ProxyOptions {
                 clients,
                 adminBind,
                 isolationTimeoutMs,
-                discovery.settings(port != 0 || tlsPort != 0));
+                discovery.settings(port != 0 || tlsPort != 0),
+                protectedMode == YesOrNo.yes);
     }
 
     ProxyNeeds needs() {

@@ -2,6 +2,7 @@ package dev.torc.proxy;
 
 import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.memory.PageHeap;
+import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.proxy.client.ClientLoop;
 import dev.torc.proxy.client.ProxyMetrics;
 import dev.torc.proxy.client.ProxyState;
@@ -9,6 +10,7 @@ import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.proxy.sentinel.Sentinel;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.AskedUsers;
 import dev.torc.proxy.topology.IsolationWatch;
 import dev.torc.proxy.topology.NodeAddress;
@@ -57,6 +59,11 @@ public final class ProxyServer implements AutoCloseable {
     private static final int EXIT_FAILED = 1;
     private static final int BACKLOG = 511;
     private static final int KEEP_ALIVE_SECONDS = 300;
+
+    private static final ErrorReply DENIED =
+            ErrorReply.of("DENIED the proxy is running in protected mode: it has no password, and so"
+                    + " accepts connections only from its own machine. Set one with --password-file. If only trusted machines"
+                    + " can reach this port, --protected-mode no opens it without a password.");
 
     /** In node timeouts. A failover takes about two if it must also replace the active manager. */
     private static final int ISOLATION_TIMEOUTS = 4;
@@ -293,7 +300,29 @@ public final class ProxyServer implements AutoCloseable {
         ClientLoop clients = loops.get(connection.loop());
         int port = memcachedPort();
         boolean speaksMemcached = port != 0 && connection.localAddress().endsWith(":" + port);
+        if (!connection.isLocal() && isProtected()) {
+            connection.farewell(DENIED.encoded(speaksMemcached));
+            return null;
+        }
         return clients == null ? null : clients.open(connection, speaksMemcached);
+    }
+
+    /** A pool stays open if the proxy has no more access to its servers than any other machine. */
+    private boolean isProtected() {
+        ProxySettings now = settings;
+        if (!now.isProtected()
+                || !(now.clients().tenants().get(Tenant.DEFAULT) instanceof Tenant anonymous)
+                || anonymous.needsPassword()) {
+            return false;
+        }
+        Placement placement = state.placement();
+        boolean hasLogin = now.clients().nodes().password() != null || now.nodeTls() != null;
+        return placement.hasUsers()
+                || hasLogin
+                || placement.shards().stream()
+                        .map(shard -> shard.primary().resolved())
+                        .anyMatch(
+                                server -> server != null && server.getAddress().isLoopbackAddress());
     }
 
     private void healthChanged() {

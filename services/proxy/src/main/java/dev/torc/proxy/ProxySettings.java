@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param adminBind the admin port's address; null for the first in {@code bind}
  * @param isolationTimeoutMs how long the proxy serves without a working primary; 0 for no limit, and negative to derive
  *     it from the node timeout
+ * @param isProtected whether other machines are refused while clients need no password
  */
 public record ProxySettings(
         String bind,
@@ -35,7 +36,8 @@ public record ProxySettings(
         ClientSettings clients,
         @Nullable String adminBind,
         long isolationTimeoutMs,
-        DiscoverySettings discovery) {
+        DiscoverySettings discovery,
+        boolean isProtected) {
     public ProxySettings(
             String bind,
             int port,
@@ -60,7 +62,8 @@ public record ProxySettings(
                 clients,
                 null,
                 0,
-                DiscoverySettings.NONE);
+                DiscoverySettings.NONE,
+                true);
     }
 
     boolean hasTls() {

@@ -132,7 +132,8 @@ class IsolatedProxyTest {
                         clients,
                         null,
                         isolationTimeoutMs,
-                        discovery),
+                        discovery,
+                        true),
                 listener -> new RoutedSource(List.of(cluster(node, node)), List.of(), List.of(), null, listener));
     }
 

@@ -61,7 +61,8 @@ final class ProxiedMachines implements AutoCloseable {
                 new ClientSettings(tenants, 200, 0, 60_000, -1, new LinkSettings(null, null, false, 30_000, 60_000)),
                 null,
                 0,
-                new DiscoverySettings(sentinelPort(machine), "mymaster", address(machine)));
+                new DiscoverySettings(sentinelPort(machine), "mymaster", address(machine)),
+                true);
         proxies.put(machine, new ProxyServer("test", settings, listener -> {
             listeners.put(machine, listener);
             return new RoutedSource(List.of(ledBy(0)), List.of(), List.of(), null, listener);

@@ -51,7 +51,8 @@ class ProxyScriptsTest {
                                 clients,
                                 null,
                                 -1,
-                                DiscoverySettings.NONE),
+                                DiscoverySettings.NONE,
+                                true),
                         listener -> new WatchedManagers(
                                 CoordinationSettings.open(cluster.managerServers(), "torc"), false, null, listener));
                 RespConnection author = connect(proxy);

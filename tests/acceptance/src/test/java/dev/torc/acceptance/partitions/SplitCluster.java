@@ -66,7 +66,8 @@ final class SplitCluster {
         awaitWhole(_ -> true);
         start(
                 PROXY,
-                "proxy --port %d --bind 0.0.0.0 --threads 1 --hot-keys 20 --cluster-managers %s --zone %s",
+                "proxy --port %d --bind 0.0.0.0 --protected-mode no --threads 1 --hot-keys 20"
+                        + " --cluster-managers %s --zone %s",
                 Hosts.PORT,
                 managers,
                 PROXY_ZONE);

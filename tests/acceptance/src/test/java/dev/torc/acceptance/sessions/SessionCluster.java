@@ -146,7 +146,8 @@ public final class SessionCluster implements AutoCloseable {
                                 machine.sentinelPort,
                                 DiscoverySettings.DEFAULT_NAME,
                                 NodeAddress.of(HOST, machine.network.port()),
-                                machine.replicaPort)),
+                                machine.replicaPort),
+                        true),
                 listener -> new WatchedManagers(managers, false, null, true, listener),
                 machine.node.server()));
     }
