@@ -123,14 +123,14 @@ public final class TextFile {
     }
 
     /**
-     * Returns the first line of a password file, or "" if the file is empty.
+     * Returns the first line of a password file without the whitespace around it, or "" if the file is empty.
      *
      * @throws IOException with a message that names the file
      */
     public static String password(Path file) throws IOException {
         try {
             List<Line> lines = read(file).lines();
-            return lines.isEmpty() ? "" : lines.getFirst().utf8();
+            return lines.isEmpty() ? "" : lines.getFirst().utf8().strip();
         } catch (FileSystemException e) {
             throw new IOException("cannot read the password file " + file, e);
         }
@@ -141,10 +141,10 @@ public final class TextFile {
         return passwordLines(file).stream().filter(line -> !line.isBlank()).toList();
     }
 
-    /** Returns all lines of a password file. */
+    /** Returns all lines of a password file, without the whitespace around them. */
     public static List<String> passwordLines(Path file) throws IOException {
         try {
-            return read(file).utf8().lines().toList();
+            return read(file).utf8().lines().map(String::strip).toList();
         } catch (FileSystemException e) {
             throw new IOException("cannot read the password file " + file, e);
         }

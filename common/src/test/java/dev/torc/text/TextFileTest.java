@@ -91,7 +91,7 @@ class TextFileTest {
         Path file = directory.resolve("password");
         assertThatThrownBy(() -> TextFile.password(file)).hasMessage("cannot read the password file " + file);
         assertThat(TextFile.password(Files.writeString(file, " sü \r\nnext", UTF_16)))
-                .isEqualTo(" sü ");
+                .isEqualTo("sü");
         assertThat(TextFile.password(Files.writeString(file, "a\nfür", ISO_8859_1)))
                 .isEqualTo("a");
         assertThatThrownBy(() -> TextFile.password(Files.writeString(file, "sécret", ISO_8859_1)))

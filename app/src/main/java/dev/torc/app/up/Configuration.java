@@ -111,9 +111,12 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
         }
         if (credentials.spareSecret().orElse(null) instanceof Secret spare) {
             text += "cluster-extra-password " + spare.managerPassword(generation) + "\n";
-            if (options.nodeSettings.stream().noneMatch(line -> line.matches("(?is)\\s*requirepass\\s.*"))) {
+            if (!options.hasOwnAdminPassword()) {
                 text += "extra-password " + spare.adminPassword() + "\n";
             }
+        }
+        if (!options.hasOwnAdminPassword()) {
+            text += "direct-passwords " + quoted(String.join(" ", credentials.adminPasswordDigests())) + "\n";
         }
         if (options.hasTls()) {
             text += """

@@ -71,13 +71,11 @@ final class CredentialFiles {
         List<Keyring> others = decode(otherMachines, secretLines, passwordLines);
         Predicate<String> isSecret = line -> hasHistory
                 ? history.secrets().accepted().contains(RotationHistory.digestOfSecret(line))
-                : others.stream().anyMatch(other -> other.secrets().accepted().contains(line.strip()));
+                : others.stream().anyMatch(other -> other.secrets().accepted().contains(line));
         Predicate<String> isPassword = line -> hasHistory
                 ? history.passwords().accepted().contains(RotationHistory.digest(line))
                 : others.stream().anyMatch(other -> other.passwords().accepted().contains(line));
-        List<String> keys = values(options.secretFile, secretLines, isSecret, Secret::isLongEnough).stream()
-                .map(String::strip)
-                .toList();
+        List<String> keys = values(options.secretFile, secretLines, isSecret, Secret::isLongEnough);
         for (String key : keys) {
             Secret.requireLength(key, options.secretFile);
         }
@@ -89,7 +87,7 @@ final class CredentialFiles {
         if (hasHistory) {
             requireUnambiguous();
         }
-        if (passwords.stream().anyMatch(password -> password.isBlank() || keys.contains(password.strip()))) {
+        if (passwords.stream().anyMatch(password -> password.isBlank() || keys.contains(password))) {
             throw new IOException("the applications' password must be neither empty nor the secret");
         }
         return new Keyring(
@@ -101,8 +99,7 @@ final class CredentialFiles {
     /** Returns the machines' keyrings, in which any line of the files is recognized. */
     private static List<Keyring> decode(
             Collection<Greeting.Holdings> machines, List<String> secrets, List<String> passwords) {
-        List<String> keys =
-                secrets.stream().filter(Secret::isLongEnough).map(String::strip).toList();
+        List<String> keys = secrets.stream().filter(Secret::isLongEnough).toList();
         Keyring candidates = new Keyring(new Rotation(keys, ""), new Rotation(passwords, ""), false);
         return keys.isEmpty()
                 ? List.of()
@@ -153,17 +150,11 @@ final class CredentialFiles {
 
     /** Logs the lines that an operator may have meant differently. */
     void logSurprises(Keyring keyring, Notices notices) {
-        if (keyring.passwords().accepted().stream().anyMatch(password -> !password.equals(password.strip()))) {
-            notices.once(
-                    "whitespace",
-                    "Warning: a password in " + options.passwordFile
-                            + " begins or ends with whitespace, which clients must send too.");
-        }
         contents.forEach((path, lines) -> {
             List<Integer> numbers = lines.stream()
                     .filter(line -> !MARKED_COMMENT.matcher(line).matches()
                             && !WORD.matcher(line).matches()
-                            && !keyring.secrets().accepted().contains(line.strip())
+                            && !keyring.secrets().accepted().contains(line)
                             && !keyring.passwords().accepted().contains(line))
                     .map(line -> lines.indexOf(line) + 1)
                     .toList();

@@ -214,6 +214,10 @@ final class Credentials {
         return secrets().stream().map(Secret::adminPassword).toList();
     }
 
+    List<String> adminPasswordDigests() {
+        return adminPasswords().stream().map(RotationHistory::digest).toList();
+    }
+
     Path acceptedManagerPasswordsFile() {
         return directory.root().resolve("run/accepted-manager-passwords");
     }

@@ -33,9 +33,10 @@ record NodePasswords(Credentials credentials, long generation) {
                 "cluster-extra-password",
                 spare.map(secret -> secret.managerPassword(generation)).orElse(""));
 
-        List<String> wanted = credentials.secrets().stream()
-                .map(secret -> RotationHistory.digest(secret.adminPassword()))
-                .toList();
+        List<String> wanted = credentials.adminPasswordDigests();
+        if (!node.call("CONFIG", "GET", "direct-passwords").item(1).text().isEmpty()) {
+            node.call("CONFIG", "SET", "direct-passwords", String.join(" ", wanted));
+        }
         Set<String> retired = credentials.retiredAdminPasswords();
         if (digests(node).stream().noneMatch(digest -> wanted.contains(digest) || retired.contains(digest))) {
             return; // an operator has replaced the admin password

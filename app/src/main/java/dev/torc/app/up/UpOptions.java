@@ -198,6 +198,10 @@ final class UpOptions {
         return local.stream().findFirst();
     }
 
+    boolean hasOwnAdminPassword() {
+        return nodeSettings.stream().anyMatch(line -> line.matches("(?is)\\s*requirepass\\s.*"));
+    }
+
     boolean hasTls() {
         return certificate != null;
     }

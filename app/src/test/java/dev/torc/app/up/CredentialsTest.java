@@ -329,11 +329,10 @@ class CredentialsTest {
     }
 
     @Test
-    void aTrailingSpaceStaysInThePasswordWithAWarning() throws IOException {
-        Host host = new Host("a", OLD, "old ");
+    void whitespaceAroundAPasswordIsIgnoredAsAroundTheSecret() throws IOException {
+        Host host = new Host("a", OLD, " old \t");
         host.step();
-        assertThat(host.accepted()).containsExactly("old ");
-        assertThat(host.log).singleElement().asString().contains("begins or ends with whitespace");
+        assertThat(host.accepted()).containsExactly("old");
     }
 
     @Test

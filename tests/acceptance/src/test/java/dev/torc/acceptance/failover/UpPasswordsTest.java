@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,9 @@ class UpPasswordsTest {
 
             admin.expect("ACL", "SETUSER", "default", "resetpass", ">chosen");
             assertThat(opens(up.port, "chosen")).isTrue();
+            assertThat(opens(up.port + 1, "chosen"))
+                    .as("it opens the node's port")
+                    .isFalse();
             assertThat(opens(up.port, "next")).isFalse();
             try (RespConnection client = connect(up.port)) {
                 client.expect("HELLO", "3", "AUTH", "default", "chosen");
@@ -56,6 +61,7 @@ class UpPasswordsTest {
                 client.expect("SET", "a", "2");
             }
         }
+        assertOnlyTheOwnerMayRead(home.resolve("the data"));
     }
 
     private void rotate(UpProcess up, Path proxyFile, boolean hasSessions) throws IOException {
@@ -92,6 +98,16 @@ class UpPasswordsTest {
         assertThat(opens(up.port, UpProcess.PASSWORD)).isFalse();
         assertThat(opens(up.port + 1, adminPassword())).isTrue();
         assertThat(opens(up.port, "next")).isTrue();
+    }
+
+    private static void assertOnlyTheOwnerMayRead(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            assertThat(files.toList())
+                    .anyMatch(file -> file.toString().contains("version-2/log."))
+                    .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                            .as("%s", file)
+                            .endsWith("------"));
+        }
     }
 
     private String problems() throws IOException {
