@@ -5,9 +5,14 @@ import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ManagerSettings;
 import dev.torc.nodes.NodeAccess;
-import dev.torc.terminal.Problem;
 import java.io.IOException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,17 +21,16 @@ import org.slf4j.LoggerFactory;
 final class HealthMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HealthMetrics.class);
 
-    /** A silent node can delay a look. The scrape then gets the previous one. */
-    private static final long PATIENCE_MS = 1_000;
+    /** A silent node delays a look. This stays well below the time that Prometheus gives a scrape. */
+    private static final long PATIENCE_MS = 4_000;
 
     private final ManagerSettings settings;
     private final Supplier<CoordinationSettings> managers;
     private final MachineProblems machine;
     private @Nullable ClusterObserver observer;
     private @Nullable HealthWatch watch;
-    private @Nullable Thread looking;
+    private @Nullable Future<String> looking;
     private boolean isClosed;
-    private volatile String latest = "";
 
     HealthMetrics(ManagerSettings settings, Supplier<CoordinationSettings> managers, MachineProblems machine) {
         this.settings = settings;
@@ -37,33 +41,30 @@ final class HealthMetrics implements AutoCloseable {
     /** Returns Prometheus' text format, which is empty while the health is unknown. */
     String text() {
         try {
-            beginLook().join(PATIENCE_MS);
+            return currentLook().get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.info("The metrics lack the cluster's health: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return latest;
+        return "";
     }
 
-    private synchronized Thread beginLook() {
-        if (looking == null || !looking.isAlive()) {
-            looking = Thread.ofPlatform().name("health").daemon().start(this::look);
+    private synchronized Future<String> currentLook() {
+        if (looking == null || looking.isDone()) {
+            FutureTask<String> task = new FutureTask<>(this::look);
+            Thread.ofPlatform().name("health").daemon().start(task);
+            looking = task;
         }
         return looking;
     }
 
-    private void look() {
-        try {
-            NodeAccess nodes = new NodeAccess(
-                            settings.nodePassword(),
-                            settings.tls() instanceof TlsFiles tls
-                                    ? tls.context().getSocketFactory()
-                                    : null)
-                    .asMemberOf(settings.cluster(), settings.password());
-            latest = watch().look(nodes).metrics();
-        } catch (IOException | RuntimeException e) {
-            latest = "";
-            LOG.info("The metrics lack the cluster's health: {}", Problem.of(e));
-        }
+    private String look() throws IOException {
+        SSLSocketFactory tls =
+                settings.tls() instanceof TlsFiles files ? files.context().getSocketFactory() : null;
+        NodeAccess nodes =
+                new NodeAccess(settings.nodePassword(), tls).asMemberOf(settings.cluster(), settings.password());
+        return watch().look(nodes).metrics();
     }
 
     private synchronized HealthWatch watch() throws IOException {
@@ -79,7 +80,6 @@ final class HealthMetrics implements AutoCloseable {
 
     /** Disconnects until the next scrape, which then also follows a changed list of managers. */
     synchronized void rest() {
-        latest = "";
         watch = null;
         if (observer != null) {
             observer.close();

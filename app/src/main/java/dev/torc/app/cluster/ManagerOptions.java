@@ -9,6 +9,7 @@ import dev.torc.manager.ManagerSettings;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.text.TextFile;
 import dev.torc.topology.SharedSettings;
+import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,11 +130,13 @@ public final class ManagerOptions {
 
     private volatile @Nullable String password;
 
-    /** @throws IllegalArgumentException if an option is unknown, or has a value of the wrong type */
+    /** @throws IllegalArgumentException if an option is unknown, or has an invalid value */
     public static ManagerOptions parse(List<String> arguments) {
         ManagerOptions options = new ManagerOptions();
         try {
             new CommandLine(options).setExpandAtFiles(false).parseArgs(arguments.toArray(String[]::new));
+            Plan _ = options.plan();
+            Timing _ = options.timing();
             return options;
         } catch (CommandLine.ParameterException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -172,8 +175,7 @@ public final class ManagerOptions {
     }
 
     ManagerSettings settings() throws IOException {
-        requireAtLeast("--shards", shards, 1);
-        requireAtLeast("--replicas", replicas, 0);
+        Plan plan = plan();
         TlsFiles tls = TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
         readPasswords();
         Managers all = managers();
@@ -187,9 +189,19 @@ public final class ManagerOptions {
                 cluster,
                 NodeAccess.firstLine(nodePasswordFile),
                 tls,
-                new Plan(shards, replicas, nobodyLeft(), !distrustsRefusals),
-                new SharedSettings(nodeTimeout).timing(),
+                plan,
+                timing(),
                 () -> password);
+    }
+
+    private Plan plan() {
+        requireAtLeast("--shards", shards, 1);
+        requireAtLeast("--replicas", replicas, 0);
+        return new Plan(shards, replicas, nobodyLeft(), !distrustsRefusals);
+    }
+
+    private Timing timing() {
+        return new SharedSettings(nodeTimeout).timing();
     }
 
     private static void requireAtLeast(String option, int value, int least) {

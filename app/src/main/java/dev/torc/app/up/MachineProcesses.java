@@ -142,7 +142,8 @@ final class MachineProcesses implements Processes {
 
     @Override
     public Progress progress() {
-        return current().arrival.progress();
+        Progress progress = current().arrival.progress();
+        return progress == Progress.SERVING && current().services.awaitsManager() ? Progress.FORMED : progress;
     }
 
     @Override

@@ -197,6 +197,11 @@ final class Services implements AutoCloseable {
         return proxy != null && proxy.status().hasProxy();
     }
 
+    /** Whether the manager has yet to show that it can start. */
+    boolean awaitsManager() {
+        return !persists && running.get(Part.MANAGER) instanceof Supervisor supervisor && supervisor.pid() == 0;
+    }
+
     boolean runs(Part part) {
         return running.containsKey(part);
     }

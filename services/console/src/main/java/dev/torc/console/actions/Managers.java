@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +29,23 @@ public final class Managers implements AutoCloseable {
     /** Managers that did not answer are left alone for so long. */
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** An older answer no longer counts as the cluster's state. */
+    private static final long OUTDATED_NS = TimeUnit.SECONDS.toNanos(8);
+
+    /** How long after the start of a question requests wait for its answer, if the previous one is outdated. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The settings that say how to reach the managers. A recovery or a rotation changes them. */
+    private static final List<String> ACCESS = List.of("cluster-managers", "cluster-password");
+
     private final Watcher watcher;
     private final ClusterControl.Opener opener;
-    private final AtomicBoolean looking = new AtomicBoolean();
     private final AtomicInteger acting = new AtomicInteger();
     private volatile ManagerView known = ManagerView.NONE;
     private volatile long nextNanos = System.nanoTime();
+    private volatile long knownNanos = System.nanoTime() - OUTDATED_NS;
+    private final AtomicReference<@Nullable Look> look = new AtomicReference<>();
+    private Map<String, String> openedWith = Map.of();
     private @Nullable ClusterControl control;
     private boolean closed;
 
@@ -41,16 +54,30 @@ public final class Managers implements AutoCloseable {
         this.opener = opener;
     }
 
-    /** Returns at once what was known some seconds ago, and asks the managers in the background. */
+    /** A question to the managers that is under way. */
+    private record Look(long startNanos, CountDownLatch done) {}
+
+    /** Returns what was known a few seconds ago, and asks the managers in the background. */
     public ManagerView knowledge() {
-        if (System.nanoTime() - nextNanos >= 0 && looking.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("console-managers").start(this::look);
+        Look next = new Look(System.nanoTime(), new CountDownLatch(1));
+        if (next.startNanos - nextNanos >= 0 && look.compareAndSet(null, next)) {
+            Thread.ofVirtual().name("console-managers").start(() -> look(next));
         }
-        return known;
+        if (!(look.get() instanceof Look running) || System.nanoTime() - knownNanos < OUTDATED_NS) {
+            return known;
+        }
+        try {
+            long leftNs = running.startNanos + PATIENCE_NS - System.nanoTime();
+            return running.done.await(leftNs, TimeUnit.NANOSECONDS) ? known : known.outdated();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return known.outdated();
+        }
     }
 
-    private void look() {
+    private void look(Look running) {
         try {
+            closeIfMoved();
             known = control().look();
             nextNanos = System.nanoTime() + KEPT_NS;
         } catch (IOException | RuntimeException e) {
@@ -58,7 +85,23 @@ public final class Managers implements AutoCloseable {
             known = ManagerView.NONE;
             nextNanos = System.nanoTime() + PAUSE_NS;
         } finally {
-            looking.set(false);
+            knownNanos = System.nanoTime();
+            look.set(null);
+            running.done.countDown();
+        }
+    }
+
+    private synchronized void closeIfMoved() {
+        try {
+            if (control != null && acting.get() == 0) {
+                Map<String, String> now = settings();
+                if (!ACCESS.stream().allMatch(name -> Objects.equals(now.get(name), openedWith.get(name)))) {
+                    control.close();
+                    control = null;
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("the nodes do not say whether the managers have moved", e);
         }
     }
 
@@ -87,6 +130,7 @@ public final class Managers implements AutoCloseable {
                 throw Problem.badRequest("these nodes have no managers of Torc");
             }
             control = opener.open(settings, access);
+            openedWith = settings;
         }
         return control;
     }
@@ -104,11 +148,12 @@ public final class Managers implements AutoCloseable {
 
     /** Ends the connection to the managers while no page is open and no action runs. */
     public synchronized void rest() {
-        if (control != null && watcher.isResting() && !looking.get() && acting.get() == 0) {
+        if (control != null && watcher.isResting() && look.get() == null && acting.get() == 0) {
             control.close();
             control = null;
             known = ManagerView.NONE;
             nextNanos = System.nanoTime();
+            knownNanos = nextNanos - OUTDATED_NS;
         }
     }
 

@@ -5,6 +5,7 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.users.Right;
 import dev.torc.console.users.User;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ public final class LiveApi {
     private final Watcher watcher;
     private final Supplier<ManagerView> managers;
 
-    /** @param managers returns at once what they know */
+    /** @param managers returns what they know */
     public LiveApi(Watcher watcher, Supplier<ManagerView> managers) {
         this.watcher = watcher;
         this.managers = managers;
@@ -47,7 +48,11 @@ public final class LiveApi {
         ClusterJson json = new ClusterJson(
                 view, known, node -> user.mayAt(node, Right.HOT_KEYS), node -> user.mayAt(node, Right.LARGEST_KEYS));
         Map<String, Object> data = json.toMap(since);
-        data.put("advice", known.advice(known.showsConfiguration() && user.may(Right.OPERATE)));
+        data.put(
+                "advice",
+                view.members().isCluster()
+                        ? known.advice(known.showsConfiguration() && user.may(Right.OPERATE))
+                        : List.of());
         exchange.reply(200, data);
     }
 
