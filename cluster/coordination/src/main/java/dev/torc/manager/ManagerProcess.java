@@ -9,6 +9,7 @@ import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Manager;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,11 +37,13 @@ public final class ManagerProcess implements AutoCloseable {
     /** The directory, while it is a copy that the nodes have not confirmed. Only the deciding thread uses it. */
     private @Nullable Path unconfirmedCopy;
 
-    private ManagerProcess(ManagerSettings settings, @Nullable EmbeddedZooKeeper server) throws IOException {
+    private ManagerProcess(ManagerSettings settings, @Nullable EmbeddedZooKeeper server, CompletableFuture<Void> built)
+            throws IOException {
         this.server = server;
         String name = "manager-" + settings.id();
         decisions = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name(name).factory());
+        decisions.execute(built::join); // answers may arrive before the manager that they call is complete
         String servers = settings.zookeeper() == null ? settings.managers().connectString() : settings.zookeeper();
         service = new CoordinationSettings(
                 servers,
@@ -86,12 +89,13 @@ public final class ManagerProcess implements AutoCloseable {
                             }
                             onFailure.accept(reason);
                         });
+        CompletableFuture<Void> built = new CompletableFuture<>();
         try {
             boolean isCopy = server != null && DirectoryIdentity.hasChanged(settings.directory());
             if (server != null && !isCopy) {
                 DirectoryIdentity.record(settings.directory());
             }
-            ManagerProcess process = new ManagerProcess(settings, server);
+            ManagerProcess process = new ManagerProcess(settings, server, built);
             if (isCopy) {
                 LOG.warn("{} is a copy and may be outdated, so the nodes must confirm its state", settings.directory());
                 process.decide(() -> process.startFromCopy(settings.directory()));
@@ -104,6 +108,8 @@ public final class ManagerProcess implements AutoCloseable {
                 server.close();
             }
             throw e;
+        } finally {
+            built.complete(null);
         }
     }
 

@@ -22,7 +22,8 @@ public record ManagerView(Map<String, String> names, Map<String, Object> more, L
     /** Returns what remains true while the managers are slow to answer again. */
     public ManagerView outdated() {
         boolean wasUnanswered = more.isEmpty() && !notices.isEmpty();
-        Notice unknown = new Notice("warning", "The managers have not answered yet, so the cluster's state is unknown.", false);
+        Notice unknown =
+                new Notice("warning", "The managers have not answered yet, so the cluster's state is unknown.", false);
         return wasUnanswered ? this : new ManagerView(names, Map.of(), List.of(unknown));
     }
 

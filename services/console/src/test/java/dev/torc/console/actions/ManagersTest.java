@@ -65,7 +65,10 @@ class ManagersTest {
                         calls.add("opened with " + settings.get("cluster-password"));
                         return new Control();
                     })) {
-                assertThat(managers.knowledge().notices()).singleElement().asString().contains("state is unknown");
+                assertThat(managers.knowledge().notices())
+                        .singleElement()
+                        .asString()
+                        .contains("state is unknown");
                 answer.complete(null);
                 await().atMost(Duration.ofMinutes(1)).until(managers::knowledge, WELL::equals);
 
