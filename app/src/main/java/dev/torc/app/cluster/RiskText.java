@@ -41,7 +41,7 @@ record RiskText(ClusterReport report) {
             paragraphs.add(
                     "Manager " + manager
                             + " does not answer. Start it: without a majority of the managers nobody can write."
-                            + " If it is running, it is frozen or cut off from the others. It also exits while its disk is full.");
+                            + " If it is running, it is frozen or cut off from the others. It also stays down while its disk is full.");
         }
         for (Finding link : report.findings(Kind.MANAGER_LINK)) {
             paragraphs.add(blocked("Manager ", link, "losing another manager may stop all writes."));

@@ -56,6 +56,7 @@ public final class Supervisor implements AutoCloseable {
     private volatile long pid;
     private volatile boolean persists;
     private volatile @Nullable String failure;
+    private volatile @Nullable String startProblem;
 
     /** How the last successful start has ended. */
     private @Nullable End lastEnd;
@@ -89,6 +90,11 @@ public final class Supervisor implements AutoCloseable {
     /** Returns why the child was given up, or null if it was not. */
     public @Nullable String failure() {
         return failure;
+    }
+
+    /** Returns why the last attempt to start the child has failed, or null if it has not. */
+    public @Nullable String startProblem() {
+        return startProblem;
     }
 
     public void persist() {
@@ -131,14 +137,17 @@ public final class Supervisor implements AutoCloseable {
         }
         try (Run run = child.start(ending::complete)) {
             pid = run.pid();
+            startProblem = null;
             firstStart.complete(Optional.empty());
             if (lastEnd != null) {
-                news.accept(name + " " + lastEnd.how + "; started again, pid " + pid);
+                news.accept(name + " " + lastEnd.how + "; started again"
+                        + (pid == ProcessHandle.current().pid() ? "" : ", pid " + pid));
             }
             lastEnd = ending.join();
             return lastEnd;
         } catch (IOException | RuntimeException e) {
             End end = new End("cannot start: " + Problem.of(e), true, Problem.of(e));
+            startProblem = end.details;
             firstStart.complete(Optional.of(name + " " + end.how));
             if (!end.equals(previous)) {
                 news.accept(name + " " + end.how);

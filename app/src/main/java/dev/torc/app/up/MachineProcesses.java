@@ -105,7 +105,7 @@ final class MachineProcesses implements Processes {
     public void maintain(RollCall roll) throws IOException {
         Configured now = current();
         renewCertificate(now.setup.self(), roll);
-        now.services.reportProxy();
+        now.services.reportProblems();
         if (!credentials.isLoaded()) {
             loadPasswords(now);
         }

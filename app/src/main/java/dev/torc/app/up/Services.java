@@ -189,7 +189,13 @@ final class Services implements AutoCloseable {
         return !isManagerOutdated && (proxy == null || proxy.hasCurrentFiles());
     }
 
-    void reportProxy() {
+    void reportProblems() {
+        notices.quietProblem(
+                "manager",
+                running.get(Part.MANAGER) instanceof Supervisor supervisor
+                                && supervisor.startProblem() instanceof String reason
+                        ? "This machine's manager cannot start, and keeps trying: " + reason
+                        : null);
         proxyReport.update(proxy == null ? ChildStatus.NONE : proxy.status());
     }
 
@@ -233,7 +239,8 @@ final class Services implements AutoCloseable {
         running.clear();
         adminAddresses.clear();
         manager = null;
-        proxyReport.update(ChildStatus.NONE);
+        proxy = null;
+        reportProblems();
         notices.rejectedFiles(Part.MANAGER, "");
     }
 }

@@ -27,6 +27,7 @@ class SupervisorTest {
         try (Supervisor supervisor = new Supervisor("manager", child, news::add)) {
             assertThatThrownBy(supervisor::awaitStart).hasMessage("manager cannot start: the disk is full");
             await().atMost(PATIENCE).until(() -> news.size() == 2);
+            assertThat(supervisor.startProblem()).isEqualTo("the disk is full");
             assertThat(supervisor.failure()).contains("given up", "the disk is full");
             assertThat(news).containsExactly("manager cannot start: the disk is full", supervisor.failure());
         }
@@ -43,7 +44,8 @@ class SupervisorTest {
         };
         try (Supervisor supervisor = new Supervisor("manager", child, news::add)) {
             await().atMost(PATIENCE).until(() -> !news.isEmpty());
-            assertThat(news).containsExactly("manager failed; started again, pid " + supervisor.pid());
+            assertThat(news).containsExactly("manager failed; started again");
+            assertThat(supervisor.pid()).isEqualTo(ProcessHandle.current().pid());
         }
         assertThat(starts).hasValue(2);
         assertThat(stops).hasValue(2);
