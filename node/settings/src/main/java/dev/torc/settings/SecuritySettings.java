@@ -14,7 +14,7 @@ public final class SecuritySettings extends SettingGroup {
                     .asSensitive());
     public final TextSetting directPasswords = text(own(
                     "direct-passwords",
-                    "SHA-256 digests of the only passwords that log in as the default user without a proxy; empty: all of that user's")
+                    "SHA-256 digests of passwords that replace the default user's own for clients that come without a proxy")
             .asSensitive());
     public final ChoiceSetting enableProtectedConfigs = choice(
             used(

@@ -43,6 +43,7 @@ class UpPasswordsTest {
             assertThat(opens(up.port + 1, "chosen"))
                     .as("it opens the node's port")
                     .isFalse();
+            assertThat(opens(up.port + 1, adminPassword())).isTrue();
             assertThat(opens(up.port, "next")).isFalse();
             try (RespConnection client = connect(up.port)) {
                 client.expect("HELLO", "3", "AUTH", "default", "chosen");
@@ -55,6 +56,7 @@ class UpPasswordsTest {
             admin.expect("ACL", "SETUSER", "shop", "on", ">secret", "~*", "+@all");
             admin.expect("ACL", "SETUSER", "default", "off");
             TestCluster.await("the disabled password is refused").until(() -> !opens(up.port, "chosen"));
+            assertThat(opens(up.port + 1, adminPassword())).isFalse();
             try (RespConnection client = connect(up.port)) {
                 client.expect("AUTH", "shop", "secret");
                 client.expect("SELECT", "1");

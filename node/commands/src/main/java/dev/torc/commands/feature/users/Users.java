@@ -62,6 +62,10 @@ public final class Users {
         setPassword();
         server.settings().security.requirePass.onChange(this::setPassword);
         server.settings().security.extraPassword.onChange(this::setPassword);
+        server.settings().security.directPasswords.onChange(() -> {
+            defaultChanged();
+            return null;
+        });
     }
 
     public static Users of(ServerState server) {
@@ -123,13 +127,15 @@ public final class Users {
 
     /** Logs a client in if name and password are right. */
     public LogIn logIn(Client client, String name, byte[] password) {
-        return logIn(client, name, user -> gate.isOpen() && user.accepts(password) && opensOwnPort(name, password));
+        return logIn(client, name, user -> gate.isOpen() && accepts(user, password));
     }
 
-    /** A password that ACL SETUSER has given the default user may be meant only for applications behind a proxy. */
-    private boolean opensOwnPort(String name, byte[] password) {
+    /** Beside {@code direct-passwords}, the default user's own passwords are only for applications behind a proxy. */
+    private boolean accepts(User user, byte[] password) {
         String digests = server.settings().security.directPasswords.value();
-        return !name.equals(User.DEFAULT) || digests.isEmpty() || digests.contains(Digests.hex("SHA-256", password));
+        return digests.isEmpty() || !user.name().equals(User.DEFAULT)
+                ? user.accepts(password)
+                : user.isEnabled() && digests.contains(Digests.hex("SHA-256", password));
     }
 
     /** Logs a client in whose certificate has this name, if the user is on. Call it by {@link UserGate#whenOpen}. */
@@ -264,7 +270,10 @@ public final class Users {
     private void defaultChanged() {
         User byDefault = all.get(User.DEFAULT);
         defaultIsFree = byDefault != null && byDefault.isUnrestricted();
-        server.requiresLogin(byDefault == null || !byDefault.isEnabled() || !byDefault.needsNoPassword());
+        server.requiresLogin(byDefault == null
+                || !byDefault.isEnabled()
+                || !byDefault.needsNoPassword()
+                || !server.settings().security.directPasswords.value().isEmpty());
     }
 
     /** Closes the connections that the last changes have forbidden. */
