@@ -168,6 +168,7 @@ public final class Logging {
             encoder.start();
             stream.setEncoder(encoder);
         }
+        appender.addFilter(denying(_ -> root.getLevel() == Level.OFF)); // also for libraries that have their own levels
         appender.addFilter(denying(event -> isFailedHandshake(event) || isLostLeader(event)));
         appender.start();
         var before = root.getAppender(OUTPUT);
