@@ -382,19 +382,19 @@ class SearchCommandsTest {
         for (int i = 5; i < 1_000; i++) {
             run("HSET h:" + i + " n 1");
         }
-        String search = KEYS + " LIMIT 0 1 TIMEOUT 50";
+        String search = KEYS + " LIMIT 0 1 TIMEOUT 20000";
         expect(search, "*2 :999 h:1");
 
         Client other = commands.newClient();
         CompletableFuture<Void> free = occupyWorkers();
         try {
             begin(other, search);
-            commands.advance(51);
+            commands.advance(20_001);
         } finally {
             free.complete(null);
         }
         awaitResumed(other);
-        assertThat(run(other, search)).startsWith("-Timeout limit was reached: 50 ms");
+        assertThat(run(other, search)).startsWith("-Timeout limit was reached: 20000 ms");
     }
 
     @Test
