@@ -46,10 +46,14 @@ final class Services implements AutoCloseable {
     private boolean isManagerOutdated;
     private boolean persists;
 
+    /** A machine that has served before must return even without its manager, for example on a full disk. */
+    private final boolean isNew;
+
     Services(Configuration configuration, Notices notices) {
         this.configuration = configuration;
         this.directory = configuration.directory();
         this.notices = notices;
+        isNew = Files.notExists(directory.topology());
         proxyReport = new ProxyReport(notices, System::nanoTime);
     }
 
@@ -130,7 +134,7 @@ final class Services implements AutoCloseable {
 
     private void supervise(Part part, Supervisor.Child child) {
         Supervisor supervisor = new Supervisor(part.toString(), child, notices::log);
-        if (persists) {
+        if (persists || (part == Part.MANAGER && !isNew)) {
             supervisor.persist();
         }
         running.put(part, supervisor);
@@ -203,9 +207,12 @@ final class Services implements AutoCloseable {
         return proxy != null && proxy.status().hasProxy();
     }
 
-    /** Whether the manager has yet to show that it can start. */
+    /** Whether a new machine's manager has yet to show that it can start. */
     boolean awaitsManager() {
-        return !persists && running.get(Part.MANAGER) instanceof Supervisor supervisor && supervisor.pid() == 0;
+        return isNew
+                && !persists
+                && running.get(Part.MANAGER) instanceof Supervisor supervisor
+                && supervisor.pid() == 0;
     }
 
     boolean runs(Part part) {
