@@ -70,6 +70,28 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Bouncy Castle's jar is signed, which keeps it out of the AOT cache and slows each start. PeerKey needs few parts. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>unsigned</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <property name="original" value="${org.bouncycastle:bcprov-jdk18on:jar}"/>
+                <basename property="name" file="${original}"/>
+                <delete file="${project.build.directory}/lib/${name}"/>
+                <zip destfile="${project.build.directory}/lib/${name}" modificationtime="2026-01-01T00:00:00">
+                  <zipfileset src="${original}" includes="org/bouncycastle/asn1/** org/bouncycastle/math/** org/bouncycastle/util/** org/bouncycastle/crypto/* **/LICENSE*"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

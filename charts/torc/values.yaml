@@ -44,6 +44,9 @@ managers:
 updater:
   enabled: true
 
+# Where the chart cannot look into the cluster, as under Argo CD: true until all pods of 1.2.0 have been replaced.
+upgradeFrom12: false
+
 # One address for clients that know no Redis Cluster. 0: none; clients then use the service of the nodes.
 proxy:
   count: 2
@@ -114,26 +117,27 @@ backup:
   resources: {}
 
 # An existing secret. Without one, the chart makes passwords at random, once, and never deletes them. Its entries:
-#   password           of clients
-#   cluster-password   of managers and nodes
-#   nodes.conf         both as settings: requirepass, masterauth (the same) and cluster-password, each on a line
+#   password           of applications
+#   admin-password     of the console and administrative commands
+#   cluster-password   of managers and nodes, which also derive their TLS key from it. Make it long and random
+#   nodes.conf         three settings, each on a line: requirepass and masterauth (both the password), cluster-password
 secret: ""
 
 # Users beside the default one. Each has rules as for ACL SETUSER, and an existing secret with its password. Example:
 #   shop: {rules: "~shop:* &shop:* +@all -@dangerous", secret: shop-cache, key: password}
 users: {}
 
-# TLS for clients, replicas and managers, at the same ports. Metrics and the console's page stay plain HTTP.
+# TLS for clients, at the same ports. Links between pods always use TLS. Metrics and the console's page stay plain HTTP.
 tls:
   enabled: false
-  # An existing secret with tls.crt, tls.key and ca.crt. docs/kubernetes.md lists the names that it must have.
+  # An existing secret with tls.crt and tls.key, from any CA. docs/kubernetes.md lists the names that it must have.
   secret: ""
   # Or an issuer of cert-manager, which then makes that secret. Example: {kind: ClusterIssuer, name: internal}
   issuerRef: {}
   # For that issuer: more names, such as a load balancer's, and how long a certificate lasts, such as 8760h.
   dnsNames: []
   duration: ""
-  # Whether clients must show a certificate of the same authority.
+  # Whether clients must show a certificate of the authority in that secret's ca.crt.
   authClients: false
   # A secret with tls.crt and tls.key from any CA, which the proxies show to applications instead.
   publicSecret: ""

@@ -51,9 +51,35 @@ Is "true" if a job has to make the passwords. That is so where the chart cannot 
 {{- end }}
 {{- end }}
 
+{{- /*
+Is "true" while pods of 1.2.0 may run, which cannot encrypt with the cluster password. The ConfigMap NAME-upgrade tells
+the pods so, until the updater deletes it. The main ConfigMap of 1.2.0 lacks the entry peer-tls.
+*/}}
+{{- define "torc.upgrading" -}}
+{{- $name := include "torc.name" . }}
+{{- $config := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $unfinished := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-upgrade" $name) }}
+{{- if or .Values.upgradeFrom12 $unfinished (and $config (not (hasKey $config.data "peer-tls"))) }}true{{ end }}
+{{- end }}
+
+{{- /* Is "true" while links between pods need the certificate and its CA, as those of 1.2.0 do. */}}
+{{- define "torc.linksUseCa" -}}
+{{- if and .Values.tls.enabled (include "torc.upgrading" .) }}true{{ end }}
+{{- end }}
+
+{{- /* The arguments with which a tool reaches the nodes. */}}
+{{- define "torc.linkArgs" -}}
+- --cluster-password-file=/etc/torc/secret/cluster-password
+{{- if include "torc.linksUseCa" . }}
+- --tls-trusted=/etc/torc/tls/ca.crt
+- --tls-keys=/etc/torc/tls
+- --tls-any-name
+{{- end }}
+{{- end }}
+
 {{- define "torc.tlsSecret" -}}
 {{- if not (or .Values.tls.secret .Values.tls.issuerRef) }}
-{{- fail "tls.enabled without a certificate (expected: tls.secret, a secret with tls.crt, tls.key and ca.crt, or tls.issuerRef, an issuer of cert-manager)" }}
+{{- fail "tls.enabled without a certificate (expected: tls.secret, a secret with tls.crt and tls.key, or tls.issuerRef, an issuer of cert-manager)" }}
 {{- end }}
 {{- .Values.tls.secret | default (printf "%s-tls" (include "torc.name" .)) }}
 {{- end }}

@@ -114,13 +114,15 @@ initContainers:
 volumes:
   - name: config
     configMap: {name: {{ include "torc.name" $root }}}
+  - name: upgrade
+    configMap: {name: {{ include "torc.name" $root }}-upgrade, optional: true}
   - name: secret
     secret:
       secretName: {{ include "torc.secret" $root | quote }}
       {{- if include "torc.passwordsByJob" $root }}
       # A pod starts only when the entries that it names exist.
       items:
-        {{- range list "password" "cluster-password" "nodes.conf" }}
+        {{- range list "password" "admin-password" "cluster-password" "nodes.conf" }}
         - {key: {{ . }}, path: {{ . }}}
         {{- end }}
       {{- end }}
@@ -191,7 +193,8 @@ limits: {memory: 1Gi}
 {{- $root := index . 0 }}
 {{- $part := index . 1 }}
 {{- $values := include "torc.podValues" . | fromYaml }}
-{{- $env := list }}
+{{- /* Without that file, every link to another pod requires TLS. */}}
+{{- $env := list (dict "name" "TORC_PEER_TLS" "value" "/etc/torc/upgrade/peer-tls") }}
 {{- range $name, $field := index (append . dict) 2 }}
 {{- $env = append $env (dict "name" $name "valueFrom" (dict "fieldRef" (dict "fieldPath" $field))) }}
 {{- end }}
@@ -215,6 +218,7 @@ envFrom: {{- toYaml . | nindent 2 }}
 resources: {{- include "torc.resources" . | nindent 2 }}
 volumeMounts:
   - {name: config, mountPath: /etc/torc/config, readOnly: true}
+  - {name: upgrade, mountPath: /etc/torc/upgrade, readOnly: true}
   - {name: secret, mountPath: /etc/torc/secret, readOnly: true}
   - {name: tmp, mountPath: /tmp}
   {{- if has $part (list "nodes" "managers") }}

@@ -23,13 +23,9 @@ spec:
                 - {{ include "torc.name" . }}-nodes:6379
                 - --password-file
                 - /etc/torc/secret/password
-                - --cluster-password-file=/etc/torc/secret/cluster-password
                 - --to
                 - {{ .Values.backup.to | quote }}
                 - --keep
                 - {{ .Values.backup.keep | quote }}
-                {{- if .Values.tls.enabled }}
-                - --tls-trusted=/etc/torc/tls/ca.crt
-                - --tls-keys=/etc/torc/tls
-                {{- end }}
+                {{- include "torc.linkArgs" . | nindent 16 }}
 {{- end }}

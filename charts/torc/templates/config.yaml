@@ -13,11 +13,15 @@ data:
     tls-port 6379
     tls-cert-file /etc/torc/tls/tls.crt
     tls-key-file /etc/torc/tls/tls.key
+    {{- if or .Values.tls.authClients (include "torc.linksUseCa" .) }}
     tls-ca-cert-file /etc/torc/tls/ca.crt
+    {{- end }}
     tls-auth-clients {{ if .Values.tls.authClients }}yes{{ else }}no{{ end }}
+    {{- if include "torc.linksUseCa" . }}
     tls-replication yes
     cluster-tls-keys /etc/torc/tls
     cluster-tls-trusted /etc/torc/tls/ca.crt
+    {{- end }}
     cluster-preferred-endpoint-type hostname
     {{- end }}
     {{- if .Values.users }}
@@ -34,12 +38,21 @@ data:
   forming.options: --shards {{ int .Values.nodes.shards }} --replicas {{ int .Values.nodes.replicas }}
   # For the hook of the next upgrade.
   size: {{ include "torc.size" . }}
+  peer-tls: supported
   # For torc cluster, in any pod: torc cluster status @/etc/torc/config/cluster.options
   cluster.options: |
     --managers {{ include "torc.managers" . }}
     --password-file /etc/torc/secret/cluster-password
     --node-password-file /etc/torc/secret/password
-    {{- if .Values.tls.enabled }}
+    {{- if include "torc.linksUseCa" . }}
     --tls-keys /etc/torc/tls
     --tls-trusted /etc/torc/tls/ca.crt
     {{- end }}
+{{- if include "torc.upgrading" . }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {{- include "torc.metadata" (list . "config" (printf "%s-upgrade" (include "torc.name" .))) | nindent 2 }}
+data:
+  peer-tls: prefer
+{{- end }}

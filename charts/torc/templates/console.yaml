@@ -39,10 +39,7 @@ spec:
             - --backups
             - {{ . | quote }}
             {{- end }}
-            {{- if .Values.tls.enabled }}
-            - --tls-trusted=/etc/torc/tls/ca.crt
-            - --tls-keys=/etc/torc/tls
-            {{- end }}
+            {{- include "torc.linkArgs" . | nindent 12 }}
           ports:
             - {name: http, containerPort: 8080}
           readinessProbe:

@@ -71,11 +71,7 @@ spec:
             - --metrics=0.0.0.0:9121
             - --server={{ include "torc.name" . }}-nodes:6379
             - --password-file=/etc/torc/secret/password
-            - --cluster-password-file=/etc/torc/secret/cluster-password
-            {{- if .Values.tls.enabled }}
-            - --tls-trusted=/etc/torc/tls/ca.crt
-            - --tls-keys=/etc/torc/tls
-            {{- end }}
+            {{- include "torc.linkArgs" . | nindent 12 }}
             {{- range $follow.args }}
             - {{ quote . }}
             {{- end }}

@@ -50,6 +50,7 @@ spec:
             - "9121"
             - --admin-bind
             - 0.0.0.0
+            - --extra-passwords-file=/etc/torc/secret/cluster-password
             - '@/etc/torc/config/cluster.options'
           ports:
             - {name: managers, containerPort: 2181}

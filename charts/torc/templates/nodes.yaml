@@ -59,6 +59,8 @@ spec:
             - $(MACHINE)
             - --cluster-node-number
             - $(NUMBER)
+            - --admin-password-file
+            - /etc/torc/secret/admin-password
             {{- if .Values.tls.enabled }}
             - --cluster-announce-hostname
             - $(POD_NAME).{{ $name }}.{{ .Release.Namespace }}.svc

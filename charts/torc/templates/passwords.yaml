@@ -10,13 +10,15 @@ type: Opaque
 {{- $old := (lookup "v1" "Secret" .Release.Namespace $secret).data | default dict }}
 {{- $password := get $old "password" | b64dec | trimSuffix "\n" | default (randAlphaNum 32) }}
 {{- $cluster := get $old "cluster-password" | b64dec | trimSuffix "\n" | default (randAlphaNum 32) }}
+{{- $admin := get $old "admin-password" | b64dec | trimSuffix "\n" | default (randAlphaNum 32) }}
 stringData:
   password: {{ quote $password }}
+  admin-password: {{ quote $admin }}
   cluster-password: {{ quote $cluster }}
   nodes.conf: |
     requirepass {{ quote $password }}
     masterauth {{ quote $password }}
-    cluster-password {{ quote $cluster }}
+    cluster-password {{ splitList "\n" $cluster | first | quote }}
 {{- else }}
 {{- $name := printf "%s-passwords" $secret }}
 {{- $metadata := include "torc.metadata" (list . "passwords" $name) }}

@@ -52,18 +52,20 @@ spec:
             {{- if .Values.tls.publicSecret }}
             - --tls-cert-file=/etc/torc/public-tls/tls.crt
             - --tls-key-file=/etc/torc/public-tls/tls.key
-            - --node-tls-keys=/etc/torc/tls
             {{- else }}
             - --tls-cert-file=/etc/torc/tls/tls.crt
             - --tls-key-file=/etc/torc/tls/tls.key
             {{- end }}
-            - --tls-ca-cert-file=/etc/torc/tls/ca.crt
             {{- if .Values.tls.authClients }}
             - --tls-auth-clients
+            - --tls-ca-cert-file=/etc/torc/tls/ca.crt
             {{- end }}
-            - --node-tls
+            {{- if include "torc.linksUseCa" . }}
+            - --node-tls-keys=/etc/torc/tls
+            - --node-tls-trusted=/etc/torc/tls/ca.crt
             - --cluster-tls-keys=/etc/torc/tls
             - --cluster-tls-trusted=/etc/torc/tls/ca.crt
+            {{- end }}
             {{- else }}
             - --port
             - "6379"

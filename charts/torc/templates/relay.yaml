@@ -24,11 +24,7 @@ spec:
             - {{ include "torc.name" . }}-nodes:6379
             - --password-file
             - /etc/torc/secret/password
-            - --cluster-password-file=/etc/torc/secret/cluster-password
-            {{- if .Values.tls.enabled }}
-            - --tls-trusted=/etc/torc/tls/ca.crt
-            - --tls-keys=/etc/torc/tls
-            {{- end }}
+            {{- include "torc.linkArgs" . | nindent 12 }}
             {{- range .Values.relay.args }}
             - {{ quote . }}
             {{- end }}

@@ -33,6 +33,7 @@ spec:
               [ "$size" = "{{ include "torc.size" . }}" ] && echo "The size stays as it is, so the upgrade goes on."
           env:
             - {name: TORC_JAVA_OPTS, value: -Xmx128m}
+            - {name: TORC_PEER_TLS, value: {{ if include "torc.upgrading" . }}prefer{{ else }}require{{ end }}}
           terminationMessagePolicy: FallbackToLogsOnError
           resources:
             requests: {cpu: 100m, memory: 384Mi}

@@ -3,6 +3,8 @@
 {{- $managers := printf "%s-managers" (include "torc.name" .) }}
 {{- $nodes := printf "%s-nodes" (include "torc.name" .) }}
 {{- $metadata := include "torc.metadata" (list . "updater" $name) }}
+{{- $upgrade := printf "%s-upgrade" (include "torc.name" .) }}
+{{- $endsUpgrade := and (include "torc.upgrading" .) (not .Values.upgradeFrom12) }}
 {{- $pods := list }}
 {{- range until (int .Values.managers.count) }}{{ $pods = append $pods (printf "%s-%d" $managers (add1 .)) }}{{ end }}
 {{- range until (int (include "torc.nodes" .)) }}{{ $pods = append $pods (printf "%s-%d" $nodes .) }}{{ end }}
@@ -27,6 +29,12 @@ rules:
     resources: [pods/eviction]
     resourceNames: {{ toJson $pods }}
     verbs: [create]
+  {{- if $endsUpgrade }}
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [{{ $upgrade }}]
+    verbs: [get, delete]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -64,6 +72,9 @@ spec:
             - --account=/etc/torc/account
             - --admin-port=9121
             - --admin-bind=0.0.0.0
+            {{- if $endsUpgrade }}
+            - --then-delete={{ $upgrade }}
+            {{- end }}
             - {{ $managers }}
             - {{ $nodes }}
           env:

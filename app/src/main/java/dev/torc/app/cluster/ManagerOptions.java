@@ -11,10 +11,12 @@ import dev.torc.text.TextFile;
 import dev.torc.topology.SharedSettings;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
+import dev.torc.transport.PeerTlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -89,19 +91,19 @@ public final class ManagerOptions {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "file with the password that protects the cluster's state in ZooKeeper; reread on SIGHUP")
+            description = "file with the cluster password, which is required beyond loopback; reread on SIGHUP")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--require-password",
             description =
-                    "reject every connection without that password, including those between managers. Set it on all managers or none")
+                    "require that password on loopback too. While any manager runs 1.2.0, set it on all managers or none")
     private boolean requiresPassword;
 
     @Option(
             names = "--extra-passwords-file",
             paramLabel = "FILE",
-            description = "further passwords that --require-password accepts during a rotation, one per line")
+            description = "further passwords to accept during a rotation, one per line")
     private @Nullable Path extraPasswordsFile;
 
     @Option(names = "--node-password-file", paramLabel = "FILE", description = "file with the nodes' requirepass")
@@ -161,15 +163,20 @@ public final class ManagerOptions {
         if (password != null && "".equals(own) && !password.isEmpty()) {
             throw new IOException("no password in " + passwordFile);
         }
-        if (requiresPassword) {
-            if (own == null) {
-                throw new IllegalArgumentException("--require-password needs --password-file");
-            }
+        boolean hasPassword = own != null && !own.isEmpty();
+        boolean isReachable = zookeeper == null && !managers().get(id).isLocal();
+        if (!hasPassword && (requiresPassword || isReachable)) {
+            throw new IllegalArgumentException(
+                    (requiresPassword ? "--require-password" : "a manager that other machines can reach")
+                            + " needs --password-file. Create it with 'openssl rand -hex 32', and give the nodes the same cluster-password");
+        }
+        boolean expectsKey = EnumSet.of(PeerTlsMode.PREFER, PeerTlsMode.REQUIRE).contains(PeerTlsMode.ofProcess());
+        if (own != null && hasPassword && (requiresPassword || isReachable || expectsKey)) {
             List<String> accepted = new ArrayList<>(List.of(own));
             if (extraPasswordsFile != null) {
                 accepted.addAll(TextFile.passwords(extraPasswordsFile));
             }
-            ZooKeeperLogin.require(accepted);
+            ZooKeeperLogin.require(accepted, requiresPassword);
         }
         password = own;
     }

@@ -44,6 +44,7 @@ final class PasswordCommand extends TerminalCommand {
             List<String> passwords = new ArrayList<>(List.of(password));
             String added = NodeAccess.firstLine(next);
             if (added != null) {
+                requireAccepted(settings, added);
                 passwords.add(added);
             }
             TreePassword.set(settings, passwords);
@@ -52,6 +53,16 @@ final class PasswordCommand extends TerminalCommand {
         } catch (IOException | IllegalArgumentException e) {
             terminal.fail(String.valueOf(e.getMessage()));
             return CommandLine.ExitCode.SOFTWARE;
+        }
+    }
+
+    private static void requireAccepted(CoordinationSettings settings, String password) throws IOException {
+        List<String> refusing = new CoordinationSettings(
+                        settings.servers(), settings.cluster(), password, settings.tls(), settings.timeoutMillis())
+                .serversRefusingPassword();
+        if (!refusing.isEmpty()) {
+            throw new IOException("the managers on " + String.join(", ", refusing) + " do not accept the next password."
+                    + " Put both passwords in their --extra-passwords-file, and send them SIGHUP");
         }
     }
 }

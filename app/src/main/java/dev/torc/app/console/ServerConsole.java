@@ -11,6 +11,7 @@ import dev.torc.nodes.ServerAddress;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
+import dev.torc.transport.PeerTlsMode;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.util.HashSet;
@@ -44,6 +45,7 @@ public final class ServerConsole implements HttpHandler, AutoCloseable {
         if (known == null) {
             Settings settings = server.state().settings();
             boolean isPlain = settings.network.port.longValue() != 0;
+            boolean hasAuthorities = settings.tls.authorityFile.isSet() || settings.tls.authorityDirectory.isSet();
             String host = settings.network.bind.value().stream()
                     .findFirst()
                     .orElse("*")
@@ -54,11 +56,18 @@ public final class ServerConsole implements HttpHandler, AutoCloseable {
                     new Cluster(
                             ServerAddress.parse((isAny ? "127.0.0.1" : host) + ":" + port),
                             new NodeAccess(
-                                    null,
-                                    isPlain
-                                            ? null
-                                            : TlsClient.context(server.outgoingTls(), server::tlsPolicy)
-                                                    .getSocketFactory())),
+                                            null,
+                                            isPlain
+                                                            || !hasAuthorities
+                                                                    && server.peers()
+                                                                            .hasKey()
+                                                    ? null
+                                                    : TlsClient.context(server.outgoingTls(), server::tlsPolicy)
+                                                            .getSocketFactory())
+                                    .with(
+                                            isPlain || hasAuthorities
+                                                    ? server.peers()
+                                                    : server.peers().in(PeerTlsMode.REQUIRE))),
                     new HashSet<>(List.of(
                             settings.network.adminBind.value().toLowerCase(Locale.ROOT),
                             settings.cluster.announceHostname.value().toLowerCase(Locale.ROOT))),

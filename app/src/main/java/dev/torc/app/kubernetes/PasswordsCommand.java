@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "passwords",
         description = "Add random passwords to a secret that lacks them. Entries that exist are never changed.",
-        footer = {"", "The entries are password, cluster-password, and nodes.conf with both as settings."})
+        footer = {
+            "",
+            "The entries are password, admin-password, cluster-password, and nodes.conf with two of them as settings."
+        })
 final class PasswordsCommand extends TerminalCommand {
     private static final int RANDOM_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -68,8 +71,15 @@ final class PasswordsCommand extends TerminalCommand {
         String cluster = password(data.get("cluster-password"));
         String settings = "requirepass %1$s\nmasterauth %1$s\ncluster-password %2$s\n"
                 .formatted(QuotedWords.quote(password), QuotedWords.quote(cluster));
-        Map<String, String> entries =
-                new HashMap<>(Map.of("password", password, "cluster-password", cluster, "nodes.conf", settings));
+        Map<String, String> entries = new HashMap<>(Map.of(
+                "password",
+                password,
+                "admin-password",
+                password(null),
+                "cluster-password",
+                cluster,
+                "nodes.conf",
+                settings));
         entries.keySet().removeIf(data::containsKey);
         entries.replaceAll((_, text) -> Base64.getEncoder().encodeToString(text.getBytes(ISO_8859_1)));
         return entries;

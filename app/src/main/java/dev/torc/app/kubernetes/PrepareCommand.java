@@ -3,8 +3,8 @@ package dev.torc.app.kubernetes;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.torc.protocol.text.Digests;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.text.Digests;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

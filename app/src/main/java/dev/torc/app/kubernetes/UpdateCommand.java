@@ -8,6 +8,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -48,6 +50,9 @@ final class UpdateCommand extends TerminalCommand {
             description = "address for the admin port (default: ${DEFAULT-VALUE})")
     private String bind = "127.0.0.1";
 
+    @Option(names = "--then-delete", paramLabel = "NAME", description = "a ConfigMap to delete after the update")
+    private @Nullable String configMap;
+
     private volatile boolean hasFinished;
     private String lastSaid = "";
 
@@ -79,6 +84,12 @@ final class UpdateCommand extends TerminalCommand {
             String unfinished = new Rollout(api, server, namespace, set).step();
             if (unfinished != null) {
                 return unfinished;
+            }
+        }
+        if (configMap != null && !hasFinished) {
+            URI object = server.resolve("/api/v1/namespaces/" + namespace + "/configmaps/" + configMap);
+            if (api.find(object) != null) {
+                api.send("DELETE", object, Map.of());
             }
         }
         hasFinished = true;

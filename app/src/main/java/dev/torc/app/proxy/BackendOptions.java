@@ -11,10 +11,12 @@ import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.topology.AskedNodes;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
+import dev.torc.proxy.topology.PeerLinks;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.RegionChoice;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.proxy.topology.WatchedManagers;
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
@@ -140,7 +142,8 @@ final class BackendOptions {
                 nodeTimeoutMs,
                 // A pool's servers must not learn the secret.
                 hasPools ? null : ClusterSecret.of(clusterPassword(), cluster),
-                hasAnonymousClients);
+                hasAnonymousClients,
+                new PeerLinks(PeerTls.of(clusterPassword()), !hasPools && nextRegions.isEmpty()));
     }
 
     /** Reads the file only once, because it may be a pipe. */
@@ -161,7 +164,7 @@ final class BackendOptions {
 
     /** Returns null if connections to the nodes are plain. */
     @Nullable TlsConfig tls(CertificateOptions certificates) {
-        return isEncrypted(certificates) ? certificates.forNodes(hasEncryptedAddress()) : null;
+        return isEncrypted(certificates) ? certificates.forNodes(hasEncryptedAddress(), nodes != null) : null;
     }
 
     private boolean isEncrypted(CertificateOptions certificates) {
@@ -214,7 +217,11 @@ final class BackendOptions {
         TlsConfig tls = settings.nodeTls();
         LinkSettings links = settings.clients().nodes();
         NodeLogin login = new NodeLogin(
-                links.user(), links.password(), tls == null ? null : TlsClient.sockets(tls), links.secret());
+                links.user(),
+                links.password(),
+                tls == null ? null : TlsClient.sockets(tls),
+                links.secret(),
+                links.peers());
         List<Function<Consumer<Placement>, TopologySource>> regions = new ArrayList<>();
         regions.add(nodes == null ? managersSource(certificates) : nodesSource(address("--server", nodes), login));
         for (String region : nextRegions) {

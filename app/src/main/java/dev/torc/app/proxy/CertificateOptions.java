@@ -65,6 +65,11 @@ final class CertificateOptions {
     private @Nullable Path nodeKeys;
 
     @Option(
+            names = "--node-tls-any-name",
+            description = "with --server and --node-tls-trusted: accept a certificate that does not name the host")
+    private boolean acceptsAnyName;
+
+    @Option(
             names = "--cluster-tls-keys",
             paramLabel = "FILE",
             description = "PEM file with a certificate and its key, for managers that use TLS")
@@ -108,7 +113,8 @@ final class CertificateOptions {
                         "--tls-library " + library + " (expected: auto, boringssl or java)"));
     }
 
-    TlsConfig forNodes(boolean hasEncryptedAddress) {
+    /** @param isNamedByUser whether {@code --server} names the nodes. Managers know them only by address */
+    TlsConfig forNodes(boolean hasEncryptedAddress, boolean isNamedByUser) {
         Path trusted = nodeTrusted != null ? nodeTrusted : authorities;
         if (trusted == null && !hasEncryptedAddress) {
             throw new IllegalArgumentException(
@@ -117,7 +123,9 @@ final class CertificateOptions {
         TlsConfig shown = nodeKeys == null && certificate != null && key != null
                 ? TlsConfig.of(certificate, key)
                 : TlsConfig.ofKeys(nodeKeys != null ? nodeKeys : Path.of(""));
-        return shown.withClients(TlsConfig.ClientCertificates.NO, trusted).with(tlsPolicy());
+        return shown.withClients(TlsConfig.ClientCertificates.NO, trusted)
+                .with(tlsPolicy())
+                .checkingName(isNamedByUser && nodeTrusted != null && !acceptsAnyName);
     }
 
     @Nullable TlsFiles forManagers() throws IOException {

@@ -14,8 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the options of {@code torc up} into those of the manager, the node and the proxy. */
-record Configuration(UpOptions options, UpDirectory directory, Credentials credentials, Peer self, long generation) {
+/**
+ * Turns the options of {@code torc up} into those of the manager, the node and the proxy.
+ *
+ * @param hasUpgradeCertificates see {@link UpgradeCertificates}
+ */
+record Configuration(
+        UpOptions options,
+        UpDirectory directory,
+        Credentials credentials,
+        Peer self,
+        long generation,
+        boolean hasUpgradeCertificates) {
     /** Finds a {@code --proxy} option that replaces the applications' password. */
     private static final Pattern OWN_PASSWORD = Pattern.compile("^[\\s-]*(tenant[\\s=]+default\\s*,.*)?password-file");
 
@@ -43,7 +53,7 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                 "--extra-passwords-file=" + credentials.acceptedManagerPasswordsFile(),
                 "--password-file=" + directory.managerPassword()));
         words.addAll(MachineProblems.options(directory.problems(), peers.replicas()));
-        if (options.hasTls()) {
+        if (hasUpgradeCertificates) {
             words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
         }
         return overridden(words, options.managerOptions);
@@ -73,11 +83,15 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
         if (options.hasTls()) {
             words.addAll(List.of(
                     "--tls-port=" + self.port(),
-                    "--tls-cert-file=" + Objects.requireNonNullElse(options.publicCertificate, directory.tlsKeys()),
-                    "--tls-key-file=" + Objects.requireNonNullElse(options.publicKey, directory.tlsKeys()),
-                    "--node-tls-trusted=" + directory.tlsTrusted(),
-                    "--cluster-tls-keys=" + directory.tlsKeys(),
-                    "--cluster-tls-trusted=" + directory.tlsTrusted()));
+                    "--tls-cert-file=" + Objects.requireNonNullElse(options.publicCertificate, options.certificate),
+                    "--tls-key-file=" + Objects.requireNonNullElse(options.publicKey, options.key)));
+        }
+        if (options.authority != null) {
+            words.add("--node-tls-trusted=" + options.authority); // also for --next-region
+        }
+        if (hasUpgradeCertificates) {
+            words.addAll(List.of(
+                    "--cluster-tls-keys=" + directory.tlsKeys(), "--cluster-tls-trusted=" + directory.tlsTrusted()));
         }
         return overridden(words, options.proxyOptions).stream()
                 .map(Configuration::quoted)
@@ -118,17 +132,19 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
         if (!options.hasOwnAdminPassword()) {
             text += "direct-passwords " + quoted(String.join(" ", credentials.adminPasswordDigests())) + "\n";
         }
-        if (options.hasTls()) {
-            text += """
-                    tls-port %1$d
-                    tls-cert-file %2$s
-                    tls-key-file %2$s
-                    tls-ca-cert-file %3$s
-                    tls-auth-clients no
-                    tls-replication yes
-                    cluster-tls-keys %2$s
-                    cluster-tls-trusted %3$s
-                    """.formatted(self.nodePort(), quoted(directory.tlsKeys()), quoted(directory.tlsTrusted()));
+        if (options.certificate != null && options.key != null) {
+            text += "tls-port %d\ntls-cert-file %s\ntls-key-file %s\ntls-auth-clients no\n"
+                    .formatted(
+                            self.nodePort(),
+                            quoted(options.certificate.toAbsolutePath()),
+                            quoted(options.key.toAbsolutePath()));
+        }
+        if (options.authority != null) {
+            text += "tls-ca-cert-file " + quoted(options.authority.toAbsolutePath()) + "\n";
+        }
+        if (hasUpgradeCertificates) {
+            text += "tls-replication yes\ncluster-tls-keys %s\ncluster-tls-trusted %s\n"
+                    .formatted(quoted(directory.tlsKeys()), quoted(directory.tlsTrusted()));
         }
         return text;
     }

@@ -32,7 +32,13 @@ record Greeting(
      * @param directory its {@code --dir}, for the commands that other machines suggest
      * @param sinceMs when its node first started, in Unix milliseconds, or 0 if that is unknown
      */
-    record Holdings(ClusterIdentity cluster, String passwordMark, String secretMarks, String directory, long sinceMs) {}
+    record Holdings(
+            ClusterIdentity cluster,
+            String passwordMark,
+            String secretMarks,
+            String directory,
+            long sinceMs,
+            PeerEncryption.Stage encryption) {}
 
     static Greeting decode(String text) {
         String[] words = text.split(" ", -1);
@@ -49,7 +55,8 @@ record Greeting(
                         words[2],
                         words[6],
                         URLDecoder.decode(words[7], StandardCharsets.UTF_8),
-                        Long.parseLong(words[10])),
+                        Long.parseLong(words[10]),
+                        words.length > WORDS ? PeerEncryption.Stage.valueOf(words[WORDS]) : PeerEncryption.Stage.OLDER),
                 Boolean.parseBoolean(words[8]),
                 Boolean.parseBoolean(words[9]));
     }
@@ -67,7 +74,8 @@ record Greeting(
                 URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8),
                 Boolean.toString(isServing),
                 Boolean.toString(seesRivals),
-                Long.toString(holdings.sinceMs));
+                Long.toString(holdings.sinceMs),
+                holdings.encryption.name());
     }
 
     /** Whether the two differ only in when they were sent. */

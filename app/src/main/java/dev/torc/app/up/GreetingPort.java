@@ -1,11 +1,17 @@
 package dev.torc.app.up;
 
+import dev.torc.coordination.TlsFiles;
 import dev.torc.protocol.client.FormatQuestion;
+import dev.torc.transport.ClientSockets;
+import dev.torc.transport.PeerTls;
+import dev.torc.transport.tls.PeerContexts;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
@@ -13,10 +19,10 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,9 +36,13 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges {@link Greeting}s with machines that know the secret. Both sides send a nonce, then the caller sends its
- * greeting, and the other side replies with its own. Each greeting is signed together with both nonces and its
- * direction. A caller with a wrong signature gets an empty reply, and calls again if it has a second secret.
+ * Exchanges {@link Greeting}s with machines that know the secret. The caller sends two zero bytes and begins TLS with a
+ * key from the secret. Version 1.2.0 closes such a connection, and is then called in its own way, unless the
+ * {@link PeerEncryption} forbids that.
+ *
+ * <p>Both sides send a nonce, then the caller sends its greeting, and the other side replies with its own. Each
+ * greeting is signed together with both nonces and its direction. A caller with a wrong signature gets an empty reply,
+ * and calls again if it has a second secret.
  */
 final class GreetingPort implements Greeter, AutoCloseable {
     private static final String PROTOCOL = "torc-up 1 ";
@@ -56,7 +66,9 @@ final class GreetingPort implements Greeter, AutoCloseable {
     }
 
     private final Credentials credentials;
-    private final @Nullable SSLContext tls;
+    private final PeerEncryption encryption;
+    private final SSLContext withKeys;
+    private final @Nullable SSLContext ofOlderPeers;
     private final Callers recentCallers = new Callers(System::nanoTime);
     private final Set<Peer> beingInformed = ConcurrentHashMap.newKeySet();
     private final ServerSocket listener = new ServerSocket();
@@ -64,9 +76,17 @@ final class GreetingPort implements Greeter, AutoCloseable {
     /** Oldest first. A new caller displaces the oldest, so idle connections cannot lock the peers out. */
     private final Deque<Socket> callers = new ConcurrentLinkedDeque<>();
 
-    GreetingPort(InetSocketAddress address, Credentials credentials, @Nullable SSLContext tls) throws IOException {
+    GreetingPort(
+            InetSocketAddress address,
+            Credentials credentials,
+            PeerEncryption encryption,
+            @Nullable TlsFiles certificates)
+            throws IOException {
         this.credentials = credentials;
-        this.tls = tls;
+        this.encryption = encryption;
+        withKeys = PeerContexts.WITHOUT_FILES.context(PeerTls.accepting(() ->
+                credentials.secrets().stream().map(Secret::greetingPassword).toList()));
+        ofOlderPeers = certificates == null ? null : certificates.context();
         try {
             listener.setReuseAddress(true);
             listener.bind(address);
@@ -100,13 +120,24 @@ final class GreetingPort implements Greeter, AutoCloseable {
     }
 
     private void answer(Socket caller, UnaryOperator<Greeting> replies) {
-        try (caller;
-                Socket socket = tls == null ? caller : tls.getSocketFactory().createSocket(caller, null, true)) {
-            socket.setSoTimeout(EXCHANGE_MS);
-            if (socket instanceof SSLSocket encrypted) {
-                encrypted.setNeedClientAuth(true);
+        try (caller) {
+            caller.setSoTimeout(EXCHANGE_MS);
+            caller.setTcpNoDelay(true);
+            byte[] start = caller.getInputStream().readNBytes(2);
+            Socket socket = caller;
+            InputStream input;
+            if (Arrays.equals(start, new byte[2])) {
+                socket = accept(caller, withKeys, null);
+                input = socket.getInputStream();
+            } else if (encryption.isRequired()) {
+                return;
+            } else if (ofOlderPeers != null) {
+                socket = accept(caller, ofOlderPeers, new ByteArrayInputStream(start));
+                input = socket.getInputStream();
+            } else {
+                input = new SequenceInputStream(new ByteArrayInputStream(start), caller.getInputStream());
             }
-            String nonces = readNonce(socket) + sendNonce(socket);
+            String nonces = readNonce(input) + sendNonce(socket);
             String text = read(socket);
             String signature = read(socket);
             for (Secret secret : credentials.secrets()) {
@@ -123,6 +154,12 @@ final class GreetingPort implements Greeter, AutoCloseable {
         } finally {
             callers.remove(caller);
         }
+    }
+
+    private static Socket accept(Socket caller, SSLContext context, @Nullable InputStream consumed) throws IOException {
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(caller, consumed, true);
+        socket.setNeedClientAuth(true);
+        return socket;
     }
 
     @Override
@@ -151,44 +188,34 @@ final class GreetingPort implements Greeter, AutoCloseable {
     }
 
     Answer call(Peer peer, Greeting own) {
-        return call(credentials, peer, own, tls);
+        Answer answer = call(peer, own, false);
+        boolean mayBeOlder = answer.isAlive()
+                && answer.greeting() == null
+                && !answer.problem().equals(Answer.OTHER_SECRET);
+        return mayBeOlder && !encryption.isRequired() ? call(peer, own, true) : answer;
     }
 
-    /** Returns a peer that has answered with the installed TLS files, but does not with the given ones. */
-    Optional<Peer> firstToRefuse(SSLContext candidate, RollCall roll) {
-        return roll.answers().stream()
-                .filter(answer -> answer.greeting() != null && !roll.isOwn(answer))
-                .map(Answer::peer)
-                .filter(peer -> call(credentials, peer, roll.own(), candidate).greeting() == null)
-                .findFirst();
-    }
-
-    /** Returns a peer that answers with the previous TLS files but not with the candidate, before this port is open. */
-    static Optional<Peer> firstToRefuse(
-            Credentials credentials, Greeting own, SSLContext previous, SSLContext candidate) {
-        return own.peers().current().stream()
-                .filter(peer -> call(credentials, peer, own, previous).greeting() != null)
-                .filter(peer -> call(credentials, peer, own, candidate).greeting() == null)
-                .findFirst();
-    }
-
-    private static Answer call(Credentials credentials, Peer peer, Greeting own, @Nullable SSLContext context) {
+    private Answer call(Peer peer, Greeting own, boolean isOlder) {
         List<Secret> secrets = credentials.secrets();
-        Answer answer = call(peer, own, secrets.getFirst(), context);
+        Answer answer = call(peer, own, secrets.getFirst(), isOlder);
         return secrets.size() > 1 && answer.problem().equals(Answer.OTHER_SECRET)
-                ? call(peer, own, secrets.getLast(), context)
+                ? call(peer, own, secrets.getLast(), isOlder)
                 : answer;
     }
 
-    private static Answer call(Peer peer, Greeting own, Secret secret, @Nullable SSLContext context) {
+    private Answer call(Peer peer, Greeting own, Secret secret, boolean isOlder) {
         Socket plain = new Socket();
         String localHost = "";
         try (plain) {
             plain.connect(new InetSocketAddress(peer.host(), peer.greetingPort()), CONNECT_MS);
             localHost = plain.getLocalAddress().getHostAddress();
             plain.setSoTimeout(EXCHANGE_MS);
-            Socket socket = secure(plain, peer, context);
-            String nonces = sendNonce(socket) + readNonce(socket);
+            plain.setTcpNoDelay(true);
+            if (!isOlder) {
+                plain.getOutputStream().write(new byte[2]);
+            }
+            Socket socket = secure(plain, peer, isOlder ? ofOlderPeers : withKeys);
+            String nonces = sendNonce(socket) + readNonce(socket.getInputStream());
             sendSigned(socket, secret, "call " + nonces, own);
             Greeting heard = readSigned(socket, secret, "reply " + nonces);
             return new Answer(peer, heard, localHost, heard == null ? Answer.OTHER_SECRET : "");
@@ -197,6 +224,9 @@ final class GreetingPort implements Greeter, AutoCloseable {
         } catch (UnknownHostException _) {
             return Answer.failed(peer, Answer.UNKNOWN_NAME);
         } catch (IOException | IllegalArgumentException e) {
+            if (PeerContexts.isOtherPassword(e)) {
+                return new Answer(peer, null, localHost, Answer.OTHER_SECRET);
+            }
             String reason = Objects.requireNonNullElse(e.getMessage(), "connection closed");
             if (!plain.isConnected()) {
                 if (e instanceof NoRouteToHostException || e instanceof SocketTimeoutException) {
@@ -207,19 +237,26 @@ final class GreetingPort implements Greeter, AutoCloseable {
                         "port " + peer.greetingPort() + " is unreachable (" + reason
                                 + "). Start 'torc up' there, and check the firewall");
             }
-            if (e instanceof SocketException || e instanceof EOFException || reason.contains("Received fatal alert")) {
+            if (e instanceof SocketException
+                    || ClientSockets.isClosedByPeer(e)
+                    || reason.contains("Received fatal alert")) {
                 reason = "the peer refused it"; // which of these errors arrives first varies between attempts
             }
             return new Answer(
                     peer,
                     null,
                     localHost,
-                    "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
-                            + (e instanceof SocketTimeoutException ? "The machine may be frozen or overloaded. " : "")
-                            + (context == null
-                                    ? "Does it use TLS, unlike this machine?"
-                                    : "All machines need TLS, with certificates that name them and allow client and server authentication, from a CA that is in every machine's --tls-ca"));
+                    "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). " + advice(e, isOlder));
         }
+    }
+
+    private static String advice(Exception failure, boolean isOlder) {
+        if (failure instanceof SocketTimeoutException) {
+            return "The machine may be frozen or overloaded";
+        }
+        return isOlder
+                ? "If it runs 1.2.0, keep the TLS options of that version, including --tls-ca, until all machines are upgraded"
+                : "If it runs a version before 1.3.0, upgrade it";
     }
 
     private static Socket secure(Socket plain, Peer peer, @Nullable SSLContext tls) throws IOException {
@@ -240,8 +277,8 @@ final class GreetingPort implements Greeter, AutoCloseable {
         return nonce;
     }
 
-    private static String readNonce(Socket socket) throws IOException {
-        String nonce = read(socket);
+    private static String readNonce(InputStream input) throws IOException {
+        String nonce = new DataInputStream(input).readUTF();
         if (!nonce.matches(PROTOCOL + "[\\da-f-]{36}")) {
             throw new IOException("unknown protocol");
         }

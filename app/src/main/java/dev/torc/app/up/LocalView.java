@@ -17,13 +17,13 @@ import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing;
-import dev.torc.transport.tls.TlsClient;
+import dev.torc.transport.PeerTls;
+import dev.torc.transport.PeerTlsMode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the managers, and this machine's node and proxy, as {@code torc cluster} and a client would. */
@@ -36,7 +36,7 @@ final class LocalView implements AutoCloseable {
     private final String managerPassword;
     private final NodePasswords nodePasswords;
     private final @Nullable TlsFiles tls;
-    private final @Nullable Path publicCertificate;
+    private final long generation;
     private final PeerList peers;
     private @Nullable ClusterObserver observer;
     private volatile boolean isPasswordRefused;
@@ -47,7 +47,7 @@ final class LocalView implements AutoCloseable {
         this.managerPassword = configuration.managerPassword();
         this.nodePasswords = new NodePasswords(credentials, configuration.generation());
         this.tls = tls;
-        this.publicCertificate = configuration.options().publicCertificate;
+        this.generation = configuration.generation();
         this.peers = peers;
     }
 
@@ -234,13 +234,21 @@ final class LocalView implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Uses the key of whichever recent secret the process has, so the applications' certificate does not matter. */
     private NodeClient connect(int port, @Nullable String password) throws IOException {
-        SSLContext context = tls == null ? null : tls.context();
-        if (port == self.port() && publicCertificate != null) {
-            context = TlsClient.trusting(publicCertificate);
+        IOException failure = null;
+        for (Secret secret : credentials.recentSecrets()) {
+            NodeAccess access = new NodeAccess(password, null)
+                    .with(PeerTls.of(secret.managerPassword(generation)).in(PeerTlsMode.REQUIRE));
+            try {
+                return access.connect(access.node(self.host(), port), ANSWER_MS);
+            } catch (RefusedException e) {
+                throw e;
+            } catch (IOException e) {
+                failure = e;
+            }
         }
-        NodeAccess access = new NodeAccess(password, context == null ? null : context.getSocketFactory());
-        return access.connect(access.node(self.host(), port), ANSWER_MS);
+        throw Objects.requireNonNull(failure);
     }
 
     /** Closes the connection to the managers. The next question opens a new one. */

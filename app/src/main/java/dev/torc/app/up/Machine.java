@@ -251,7 +251,7 @@ final class Machine {
         processes.requireAlive();
         try {
             follow(current, roll);
-            processes.maintain(roll);
+            processes.maintain();
             notices.problem("update", null);
         } catch (IOException e) {
             notices.problem("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
@@ -334,7 +334,7 @@ final class Machine {
     /** Tells load balancers, peers and the operator how the machine is doing. */
     private void publish(State next, RollCall roll) {
         processes.admitClients(next == State.SERVING || processes.progress() == Progress.PARTLY_SERVED);
-        // The managers' probes only connect, so they miss a certificate that one peer rejects.
+        // The managers' probes only connect, so they miss a handshake that one peer rejects.
         membership.announceServing(next == State.SERVING && processes.hasProxy() && !roll.hasFailedHandshake());
         List<Peer> idle = roll.idlePeers();
         notices.quietProblem("idle", idle.isEmpty() ? null : MachineProblems.NOT_SERVING + idle + ".");

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class MachineDisk implements Disk {
     private final UpDirectory directory;
     private final Credentials credentials;
+    private final PeerEncryption encryption;
     private final StoredData data;
     private final AofConverter converter;
     private final Notices notices;
@@ -24,10 +25,12 @@ final class MachineDisk implements Disk {
             UpOptions options,
             UpDirectory directory,
             Credentials credentials,
+            PeerEncryption encryption,
             Notices notices,
             CountDownLatch stopped) {
         this.directory = directory;
         this.credentials = credentials;
+        this.encryption = encryption;
         this.notices = notices;
         this.stopped = stopped;
         MemoryPlan plan = new MemoryPlan(options);
@@ -59,7 +62,8 @@ final class MachineDisk implements Disk {
                 credentials.passwordMark(),
                 credentials.secretMarks(),
                 directory.root().toString(),
-                data.sinceMs());
+                data.sinceMs(),
+                encryption.stage());
     }
 
     @Override
@@ -75,6 +79,7 @@ final class MachineDisk implements Disk {
     @Override
     public void store(PeerList peers, Generation generation) throws IOException {
         credentials.store(generation.number());
+        encryption.settle();
         directory.store(peers, generation);
     }
 

@@ -2,6 +2,7 @@ package dev.torc.app.up;
 
 import dev.torc.app.process.AddressFile;
 import dev.torc.coordination.TlsFiles;
+import dev.torc.terminal.Problem;
 import dev.torc.terminal.Quantity;
 import java.io.IOException;
 import java.util.List;
@@ -11,11 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The real {@link Processes}. */
 final class MachineProcesses implements Processes {
-    /** Reaches the other machines with the installed certificate. */
+    /** @param tls the {@link UpgradeCertificates} */
     record Links(
-            GreetingPort port,
             PeerWatch watch,
-            MachineCertificate certificate,
+            PeerEncryption encryption,
             @Nullable TlsFiles tls) {}
 
     /** What exists from a {@link #configure} until the next. */
@@ -55,6 +55,14 @@ final class MachineProcesses implements Processes {
 
     @Override
     public boolean refreshCredentials(RollCall roll) {
+        try {
+            if (links.encryption.hear(roll)) {
+                notices.log("All machines are upgraded, so links between them now require TLS.");
+            }
+            notices.problem("encryption", null);
+        } catch (IOException e) {
+            notices.problem("encryption", "Cannot record the end of the upgrade, and will retry: " + Problem.of(e));
+        }
         return credentials.refresh(roll, notices);
     }
 
@@ -65,7 +73,8 @@ final class MachineProcesses implements Processes {
                 directory,
                 credentials,
                 setup.self(),
-                setup.generation().number());
+                setup.generation().number(),
+                links.tls != null);
         if (services == null) {
             logStart(setup);
             services = new Services(configuration, notices);
@@ -102,9 +111,8 @@ final class MachineProcesses implements Processes {
     }
 
     @Override
-    public void maintain(RollCall roll) throws IOException {
+    public void maintain() throws IOException {
         Configured now = current();
-        renewCertificate(now.setup.self(), roll);
         now.services.reportProblems();
         if (!credentials.isLoaded()) {
             loadPasswords(now);
@@ -117,16 +125,6 @@ final class MachineProcesses implements Processes {
                 .distinct()
                 .toList();
         UpDirectory.write(directory.addresses(), AddressFile.encode(hosts));
-    }
-
-    private void renewCertificate(Peer self, RollCall roll) {
-        try {
-            links.certificate.renew(
-                    self.host(), roll.reachesAllMachines(), candidate -> links.port.firstToRefuse(candidate, roll));
-            notices.problem("tls", null);
-        } catch (IOException e) {
-            notices.problem("tls", MachineCertificate.refusal(e));
-        }
     }
 
     /** The node gets its passwords first, because it may need them to reach the managers. */
@@ -161,7 +159,7 @@ final class MachineProcesses implements Processes {
     public void announceReady() {
         Configured now = current();
         now.services.persist();
-        notices.print("Ready at " + (links.tls == null ? "redis://" : "rediss://") + now.setup.self()
+        notices.print("Ready at " + (options.hasTls() ? "rediss://" : "redis://") + now.setup.self()
                 + (now.arrival.isPasswordRefused()
                         ? " for the users that you have configured"
                         : " with the password in " + directory.password()));

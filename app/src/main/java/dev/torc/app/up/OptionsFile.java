@@ -5,6 +5,7 @@ import dev.torc.app.cluster.RunningTrials;
 import dev.torc.app.cluster.TryPlan;
 import dev.torc.app.process.AddressFile;
 import dev.torc.app.process.ArgumentFiles;
+import dev.torc.transport.PeerTlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,6 +132,9 @@ public final class OptionsFile {
     private static List<String> access(String target, UpOptions options, boolean isNamed) throws IOException {
         UpDirectory directory = new UpDirectory(options.directory);
         AddressFile.useInThisProcess(directory.addresses());
+        if (Files.isReadable(directory.peerTls())) {
+            PeerTlsMode.follow(directory.peerTls());
+        }
         if (target.equals("--dir")) {
             return List.of("--dir=" + directory.root());
         }
@@ -161,7 +165,8 @@ public final class OptionsFile {
                                 "--cluster-password-file=" + directory.managerPassword()));
         words.addAll(MachineProblems.options(directory.problems(), peers.replicas()));
         if (Files.exists(directory.tlsKeys())) {
-            words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
+            words.addAll(List.of(
+                    "--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted(), "--tls-any-name"));
         }
         return words;
     }

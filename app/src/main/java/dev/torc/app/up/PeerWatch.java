@@ -95,7 +95,7 @@ final class PeerWatch {
         return port.isLocal(peer);
     }
 
-    /** Whether an address leads to this process, with a certificate that names it. */
+    /** Whether an address leads to this process. */
     boolean leadsHere(Peer self, RollCall roll) {
         Answer answer = port.callAll(List.of(self), membership.greeting()).getFirst();
         if (!roll.isOwn(answer)) {

@@ -38,8 +38,8 @@ interface Processes {
     /** @throws IOException if a process keeps failing at startup */
     void requireAlive() throws IOException;
 
-    /** Passes changed passwords and certificates on, and reports the processes' problems. */
-    void maintain(RollCall roll) throws IOException;
+    /** Passes changed passwords on, and reports the processes' problems. */
+    void maintain() throws IOException;
 
     Progress progress();
 

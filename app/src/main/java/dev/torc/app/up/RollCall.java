@@ -94,11 +94,6 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
         return hasQuorum() && (!isUndecided || own.generation().soleManager() != null);
     }
 
-    /** Whether there are other machines, and all of them are peers that have answered. */
-    boolean reachesAllMachines() {
-        return answers.size() > 1 && isListed() && unlisted.isEmpty() && count(_ -> true) == answers.size();
-    }
-
     boolean hasQuorum() {
         return agrees(own.generation().voters(own.peers()), _ -> true);
     }

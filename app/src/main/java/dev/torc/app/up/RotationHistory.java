@@ -1,6 +1,6 @@
 package dev.torc.app.up;
 
-import dev.torc.protocol.text.Digests;
+import dev.torc.text.Digests;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

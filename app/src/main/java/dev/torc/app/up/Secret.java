@@ -55,6 +55,10 @@ final class Secret {
         return generation == 0 ? "" : " of generation " + generation;
     }
 
+    String greetingPassword() {
+        return password("greetings");
+    }
+
     String metricsPassword() {
         return password("metrics");
     }

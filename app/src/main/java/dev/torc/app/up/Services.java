@@ -12,6 +12,7 @@ import dev.torc.app.process.Supervisor;
 import dev.torc.app.up.Processes.Setup;
 import dev.torc.app.warmup.Priorities;
 import dev.torc.terminal.Problem;
+import dev.torc.transport.PeerTlsMode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -152,6 +153,7 @@ final class Services implements AutoCloseable {
         }
         ProcessBuilder builder = launcher(command);
         new AddressFile(directory.addresses()).passTo(builder);
+        builder.environment().put(PeerTlsMode.VARIABLE, directory.peerTls().toString());
         if (part == Part.NODE) {
             builder.environment()
                     .merge(

@@ -66,16 +66,12 @@ public final class UpCommand extends TerminalCommand {
     private void run(UpDirectory directory, CountDownLatch stopped) throws IOException, InterruptedException {
         Notices notices = new Notices(directory, terminal::println);
         Credentials credentials = new Credentials(options, directory);
-        MachineDisk disk = new MachineDisk(options, directory, credentials, notices, stopped);
+        PeerEncryption encryption = new PeerEncryption(directory, System::nanoTime);
+        MachineDisk disk = new MachineDisk(options, directory, credentials, encryption, notices, stopped);
         Membership membership =
                 Membership.restore(disk, options.check(), UUID.randomUUID().toString(), System::currentTimeMillis);
         Optional<Peer> self = options.listedSelf(membership.peers(), Peer::isThisMachine);
-        MachineCertificate certificate = new MachineCertificate(options, directory);
-        certificate.install(
-                self.map(Peer::host).orElse(null),
-                (previous, next) -> GreetingPort.firstToRefuse(credentials, membership.greeting(), previous, next),
-                notices::log);
-        TlsFiles tls = options.hasTls() ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted()) : null;
+        TlsFiles tls = UpgradeCertificates.install(options, directory, encryption);
         disk.tidyUp();
         explainOptions(directory, notices);
 
@@ -83,14 +79,12 @@ public final class UpCommand extends TerminalCommand {
                 self.orElse(new Peer(membership.peers().current().getFirst().host(), options.port));
         InetAddress bind = likely.isLoopback() ? InetAddress.getByName(likely.host()) : null;
         try (GreetingPort port = new GreetingPort(
-                        new InetSocketAddress(bind, likely.greetingPort()),
-                        credentials,
-                        tls == null ? null : tls.context());
+                        new InetSocketAddress(bind, likely.greetingPort()), credentials, encryption, tls);
                 HealthPort health =
                         new HealthPort(options, bind == null ? "0.0.0.0" : likely.host(), credentials, notices)) {
             port.serve(membership::hear);
             PeerWatch watch = new PeerWatch(port, membership, notices, System::nanoTime);
-            MachineProcesses.Links links = new MachineProcesses.Links(port, watch, certificate, tls);
+            MachineProcesses.Links links = new MachineProcesses.Links(watch, encryption, tls);
             Processes processes = new MachineProcesses(options, directory, credentials, links, health, notices);
             Machine machine = new Machine(options, membership, disk, watch, processes, notices);
             try {

@@ -22,6 +22,7 @@ import java.util.function.Function;
  * node/, manager/   their data
  * peers             "torc-peers 1", then the {@link PeerList}
  * generation        "torc-generation 1", then the {@link Generation}, unless it is the first
+ * peer-tls          the {@link PeerEncryption}: "prefer" during an upgrade from 1.2.0, and otherwise "require"
  * rotation          the {@link RotationHistory}
  * set-aside-TIME/   data that an adoption or {@code torc cluster rejoin} has replaced
  * metrics-password  for the metrics on the admin port
@@ -50,6 +51,10 @@ record UpDirectory(Path root) {
 
     Path peersFile() {
         return root.resolve("peers");
+    }
+
+    Path peerTls() {
+        return root.resolve("peer-tls");
     }
 
     Path password() {

@@ -57,19 +57,23 @@ final class UpOptions {
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
-            description = "this machine's certificate; turns on TLS for all ports")
+            description =
+                    "a certificate from any CA; turns on TLS for applications. Links between machines always use TLS")
     @Nullable Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "its private key")
     @Nullable Path key;
 
-    @Option(names = "--tls-ca", paramLabel = "FILE", description = "the CA that has signed all machines' certificates")
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE",
+            description = "the CA of client certificates, and of machines that run 1.2.0 with TLS")
     @Nullable Path authority;
 
     @Option(
             names = "--tls-public-cert",
             paramLabel = "FILE",
-            description = "a certificate for the applications' port, from any CA (default: --tls-cert)")
+            description = "another certificate for the applications' port than for the node's (default: --tls-cert)")
     @Nullable Path publicCertificate;
 
     @Option(names = "--tls-public-key", paramLabel = "FILE", description = "its private key")
@@ -143,12 +147,12 @@ final class UpOptions {
             throw new IllegalArgumentException(
                     "--peers is missing (expected: a list such as a.example,b.example,c.example)");
         }
-        if ((certificate == null) != (key == null) || (key == null) != (authority == null)) {
-            throw new IllegalArgumentException("--tls-cert, --tls-key and --tls-ca belong together");
+        if ((certificate == null) != (key == null) || authority != null && key == null) {
+            throw new IllegalArgumentException("--tls-cert and --tls-key belong together, and --tls-ca needs both");
         }
         if ((publicCertificate == null) != (publicKey == null) || publicKey != null && !hasTls()) {
             throw new IllegalArgumentException(
-                    "--tls-public-cert needs --tls-public-key, and --tls-cert for the links between machines");
+                    "--tls-public-cert needs --tls-public-key and --tls-cert. For a single certificate, use --tls-cert");
         }
         if (address() instanceof Peer own && own.port() != port) {
             throw new IllegalArgumentException("--address takes no port; use --port");

@@ -1,7 +1,7 @@
 package dev.torc.app.warmup;
 
-import dev.torc.protocol.text.Digests;
 import dev.torc.store.FormatLevel;
+import dev.torc.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

@@ -69,7 +69,12 @@ class CredentialsTest {
                     PEERS,
                     Generation.FIRST,
                     new Greeting.Holdings(
-                            ClusterIdentity.NONE, credentials.passwordMark(), credentials.secretMarks(), "/d", 0),
+                            ClusterIdentity.NONE,
+                            credentials.passwordMark(),
+                            credentials.secretMarks(),
+                            "/d",
+                            0,
+                            PeerEncryption.Stage.REQUIRED),
                     true,
                     false);
         }

@@ -36,8 +36,13 @@ class MembershipTest {
 
     /** @param nodes the IDs in its topology */
     private static Membership machine(String name, PeerList peers, String nodes, long wallMs) {
-        Greeting.Holdings holdings =
-                new Greeting.Holdings(ClusterIdentity.decode(nodes), "mark", "marks", UpDirectory.DEFAULT, wallMs);
+        Greeting.Holdings holdings = new Greeting.Holdings(
+                ClusterIdentity.decode(nodes),
+                "mark",
+                "marks",
+                UpDirectory.DEFAULT,
+                wallMs,
+                PeerEncryption.Stage.REQUIRED);
         return new Membership(peers, false, Generation.FIRST, name, () -> holdings, () -> wallMs);
     }
 
@@ -325,16 +330,17 @@ class MembershipTest {
         options.secretFile = Files.writeString(root.resolve("secret"), "the secret of the machines");
         UpDirectory directory = new UpDirectory(root);
         Credentials credentials = new Credentials(options, directory);
+        PeerEncryption encryption = new PeerEncryption(directory, System::nanoTime);
         Peer old = new Peer("127.0.0.1", FreePort.find(2));
         Peer next = new Peer("127.0.0.1", FreePort.find(2));
         Membership returned = machine("old", PeerList.of(List.of(old)), "shared", 0);
         Membership successor = machine("next", returned.peers().replace(old, next), "shared", 0);
         successor.refound(next);
 
-        try (GreetingPort oldPort =
-                        new GreetingPort(new InetSocketAddress(old.host(), old.greetingPort()), credentials, null);
-                GreetingPort nextPort =
-                        new GreetingPort(new InetSocketAddress(next.host(), next.greetingPort()), credentials, null)) {
+        try (GreetingPort oldPort = new GreetingPort(
+                        new InetSocketAddress(old.host(), old.greetingPort()), credentials, encryption, null);
+                GreetingPort nextPort = new GreetingPort(
+                        new InetSocketAddress(next.host(), next.greetingPort()), credentials, encryption, null)) {
             oldPort.serve(returned::hear);
             nextPort.serve(successor::hear);
             PeerWatch watch = new PeerWatch(nextPort, successor, new Notices(directory, _ -> {}), System::nanoTime);

@@ -34,23 +34,31 @@ class PeerWatchTest {
         options.secretFile = Files.writeString(root.resolve("secret"), "the secret of the machines");
         UpDirectory directory = new UpDirectory(root);
         Credentials credentials = new Credentials(options, directory);
-        ownPort = serve(own, here, credentials);
-        otherPort = serve(other, there, credentials);
-        thirdPort = serve(machine("third"), third, credentials);
+        PeerEncryption encryption = new PeerEncryption(directory, nowNs::get);
+        ownPort = serve(own, here, credentials, encryption);
+        otherPort = serve(other, there, credentials, encryption);
+        thirdPort = serve(machine("third"), third, credentials, encryption);
         notices = new Notices(directory, _ -> {});
         watch = new PeerWatch(ownPort, own, notices, nowNs::get);
         first = watch.greetAll();
     }
 
-    private static GreetingPort serve(Membership machine, Peer at, Credentials credentials) throws IOException {
-        GreetingPort port = new GreetingPort(new InetSocketAddress(at.host(), at.greetingPort()), credentials, null);
+    private static GreetingPort serve(Membership machine, Peer at, Credentials credentials, PeerEncryption encryption)
+            throws IOException {
+        GreetingPort port =
+                new GreetingPort(new InetSocketAddress(at.host(), at.greetingPort()), credentials, encryption, null);
         port.serve(machine::hear);
         return port;
     }
 
     private Membership machine(String name) {
-        Greeting.Holdings holdings =
-                new Greeting.Holdings(ClusterIdentity.decode("shared"), "mark", "marks", UpDirectory.DEFAULT, 0);
+        Greeting.Holdings holdings = new Greeting.Holdings(
+                ClusterIdentity.decode("shared"),
+                "mark",
+                "marks",
+                UpDirectory.DEFAULT,
+                0,
+                PeerEncryption.Stage.REQUIRED);
         return new Membership(
                 PeerList.of(List.of(here, there, third)),
                 true,

@@ -28,7 +28,7 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public Holdings holdings() {
-        return new Holdings(data, "mark", "marks", UpDirectory.DEFAULT, 0);
+        return new Holdings(data, "mark", "marks", UpDirectory.DEFAULT, 0, PeerEncryption.Stage.REQUIRED);
     }
 
     @Override

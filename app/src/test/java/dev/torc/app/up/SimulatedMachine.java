@@ -140,7 +140,7 @@ final class SimulatedMachine implements Processes, Greeter {
     public void requireAlive() {}
 
     @Override
-    public void maintain(RollCall roll) {}
+    public void maintain() {}
 
     @Override
     public void announceReady() {

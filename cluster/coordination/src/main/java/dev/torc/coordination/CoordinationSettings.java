@@ -1,8 +1,13 @@
 package dev.torc.coordination;
 
+import dev.torc.transport.PeerTls;
+import dev.torc.transport.PeerTlsMode;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param servers ZooKeeper's servers, like {@code host1:2181,host2:2181}; a path such as {@code /apps} may follow,
  *     under which everything is stored then
  * @param cluster name of the cluster; its tree is at {@code /torc/NAME}
- * @param tls null for unencrypted connections
+ * @param tls certificates for servers that lack the cluster's key, or null
  * @param timeoutMillis a server that is silent for two thirds of this time is replaced by another; ZooKeeper's servers
  *     raise it to at least two of their ticks, so {@link EmbeddedZooKeeper} has short ones
  * @param currentPassword returns the cluster password for each new connection; a null password lets anyone who reaches
@@ -41,6 +46,7 @@ public record CoordinationSettings(
             throw new IllegalArgumentException("timeout " + timeoutMillis + " ms (expected: more than 0)");
         }
         ServerList.parse(servers.split("/", 2)[0]);
+        PeerTlsMode _ = PeerTlsMode.ofProcess();
     }
 
     /** Creates settings whose password never changes. */
@@ -51,6 +57,42 @@ public record CoordinationSettings(
 
     public @Nullable String password() {
         return currentPassword.get();
+    }
+
+    public PeerTls peers() {
+        return PeerTls.accepting(() -> Stream.ofNullable(password()).toList());
+    }
+
+    /** Returns the TLS for a connection to a server, or null for none. Blocks while the server is probed. */
+    @Nullable SSLContext tlsFor(InetSocketAddress server) {
+        PeerTls peers = peers();
+        if (tls != null) {
+            return TlsFiles.context(tls, PeerTlsMode.ofProcess() == PeerTlsMode.OFF ? PeerTls.NONE : peers);
+        }
+        if (!peers.hasKey()
+                || !(peers.requestTo(new InetSocketAddress(server.getHostString(), server.getPort()), false)
+                        instanceof PeerTls.Request request)) {
+            return null;
+        }
+        SSLContext context = TlsFiles.context(null, peers);
+        return request.isRequired() || !PeerProbe.isOlder(server.getHostString(), server.getPort(), context)
+                ? context
+                : null;
+    }
+
+    /** Whether a server's TLS shows that it has another password. Blocks while the server is probed. */
+    boolean isPasswordRefusedBy(InetSocketAddress server) {
+        return peers().hasKey()
+                && tlsFor(server) instanceof SSLContext context
+                && PeerProbe.of(server.getHostString(), server.getPort(), context) == PeerProbe.OTHER_PASSWORD;
+    }
+
+    /** Returns the servers that are known to refuse the password. */
+    public List<String> serversRefusingPassword() {
+        return ServerList.parse(addresses()).stream()
+                .filter(this::isPasswordRefusedBy)
+                .map(InetSocketAddress::getHostString)
+                .toList();
     }
 
     /** Returns settings without a password and TLS, for tests on one machine. */

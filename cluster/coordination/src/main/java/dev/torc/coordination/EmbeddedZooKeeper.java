@@ -2,6 +2,7 @@ package dev.torc.coordination;
 
 import dev.torc.filelock.LockedFile;
 import dev.torc.storage.WholeFile;
+import dev.torc.transport.PeerTls;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -107,7 +108,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
      *
      * @param id place in the list of managers, from 1
      * @param directory directory for its data, created if missing
-     * @param tls null for unencrypted connections; then whoever reaches its ports may join the ensemble
+     * @param tls certificates for peers that lack the cluster's key, or null. See also {@link ZooKeeperLogin}
      * @param onFailure gets the reason why the server cannot continue, on one of its threads
      * @throws IOException if a port or the directory cannot be used; the message names it and the reason
      */
@@ -301,6 +302,11 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         }
     }
 
+    private @Nullable EnsembleGuard guard() {
+        PeerTls peers = ZooKeeperLogin.peers();
+        return peers.hasKey() ? new EnsembleGuard(id, this::managers, peers, TlsFiles.context(tls, peers)) : null;
+    }
+
     /** One run of ZooKeeper on the directory. */
     private final class Server extends QuorumPeerMain {
         private final QuorumPeerConfig configuration = new QuorumPeerConfig();
@@ -361,12 +367,13 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         }
     }
 
-    private final class Peer extends QuorumPeer {
+    private final class Peer extends GuardedPeer {
         private final ElectionLinks election = new ElectionLinks(this);
         private final Server owner;
         private volatile long ensembleId = VoteFilter.EMPTY;
 
         Peer(Server owner) throws SaslException {
+            super(guard());
             this.owner = owner;
         }
 

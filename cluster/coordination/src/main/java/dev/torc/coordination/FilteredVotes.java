@@ -1,15 +1,13 @@
 package dev.torc.coordination;
 
 import dev.torc.protocol.client.FormatQuestion;
-import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.apache.zookeeper.server.quorum.MultipleAddresses;
 import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
-import org.apache.zookeeper.server.quorum.auth.QuorumAuthLearner;
-import org.apache.zookeeper.server.quorum.auth.QuorumAuthServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,28 +15,33 @@ import org.slf4j.LoggerFactory;
 final class FilteredVotes extends QuorumCnxManager {
     private static final Logger LOG = LoggerFactory.getLogger(FilteredVotes.class);
 
-    private final QuorumPeer peer;
+    private final GuardedPeer peer;
     private final VoteFilter filter;
     private final LongSupplier ensembleId;
     private final Runnable onOutvoted;
     private final Set<Long> reported = ConcurrentHashMap.newKeySet();
 
     /** @param onOutvoted must not block, and may be called repeatedly */
-    FilteredVotes(QuorumPeer peer, LongSupplier ensembleId, Runnable onOutvoted) {
+    FilteredVotes(GuardedPeer peer, LongSupplier ensembleId, Runnable onOutvoted) {
         super(
                 peer,
                 peer.getMyId(),
                 peer.getView(),
-                (QuorumAuthServer) field(QuorumPeer.class, "authServer", peer),
-                (QuorumAuthLearner) field(QuorumPeer.class, "authLearner", peer),
+                peer.authServer(),
+                peer.authLearner(),
                 peer.getTickTime() * peer.getSyncLimit(),
                 peer.getQuorumListenOnAllIPs(),
-                (int) field(QuorumPeer.class, "quorumCnxnThreadsSize", peer),
-                (boolean) field(QuorumPeer.class, "quorumSaslEnableAuth", peer));
+                (int) ZooKeeperFields.get(QuorumPeer.class, "quorumCnxnThreadsSize", peer),
+                peer.isGuarded()); // then a slow handshake holds up no other caller
         this.peer = peer;
         this.ensembleId = ensembleId;
         this.onOutvoted = onOutvoted;
         filter = new VoteFilter((int) peer.getMyId(), peer.getView().size());
+    }
+
+    @Override
+    public void initiateConnection(MultipleAddresses address, Long other) {
+        peer.connectForVotes(other, () -> super.initiateConnection(address, other));
     }
 
     @Override
@@ -48,9 +51,9 @@ final class FilteredVotes extends QuorumCnxManager {
 
     @Override
     public void addToRecvQueue(Message message) {
-        long sender = (long) field(Message.class, "sid", message);
+        long sender = (long) ZooKeeperFields.get(Message.class, "sid", message);
         long own = ensembleId.getAsLong();
-        switch (filter.judge(sender, (ByteBuffer) field(Message.class, "buffer", message), own)) {
+        switch (filter.judge(sender, (ByteBuffer) ZooKeeperFields.get(Message.class, "buffer", message), own)) {
             case DELIVER -> {
                 reported.remove(sender);
                 super.addToRecvQueue(message);
@@ -84,16 +87,5 @@ final class FilteredVotes extends QuorumCnxManager {
 
     private boolean isServing() {
         return peer.getZabState() == QuorumPeer.ZabState.BROADCAST;
-    }
-
-    /** ZooKeeper lets a subclass replace the connections, but has no accessors for what the subclass needs. */
-    private static <T> Object field(Class<T> type, String name, T owner) {
-        try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of ZooKeeper has no " + type.getSimpleName() + "." + name, e);
-        }
     }
 }

@@ -42,7 +42,7 @@ public record Managers(List<Address> addresses) {
          * Returns whether only processes of the same machine can reach the address. A host's name does not tell,
          * because some machines resolve their own name to 127.0.1.1.
          */
-        boolean isLocal() {
+        public boolean isLocal() {
             return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
         }
     }

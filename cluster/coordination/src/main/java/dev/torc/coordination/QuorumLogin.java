@@ -14,11 +14,11 @@ import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JAAS login between managers, with passwords that can change while ZooKeeper runs. JAAS creates this class by
+ * The JAAS login of managers of 1.2.0, with passwords that can change while ZooKeeper runs. JAAS creates this class by
  * name.
  *
  * <p>DIGEST-MD5 allows one password per user, so each password has a user of its own. A manager with a single password
- * logs in as {@link #USER}, the only user that version 1.1 knows.
+ * logs in as {@link #USER}.
  */
 public final class QuorumLogin extends DigestLoginModule {
     private static final String USER = "manager";

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -54,7 +55,7 @@ public final class ServerCensus {
 
     private boolean serves(InetSocketAddress server) {
         SSLSocketFactory tls =
-                settings.tls() instanceof TlsFiles files ? files.context().getSocketFactory() : null;
+                settings.tlsFor(server) instanceof SSLContext context ? context.getSocketFactory() : null;
         try (Socket socket =
                 ClientSockets.connect(server.getHostString(), server.getPort(), tls, CONNECT_MILLIS, ANSWER_MILLIS)) {
             socket.getOutputStream().write("srvr".getBytes(US_ASCII));

@@ -2,6 +2,7 @@ package dev.torc.coordination;
 
 import java.nio.file.Path;
 import java.util.Properties;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of an {@link EmbeddedZooKeeper}, by the names of ZooKeeper's {@code zoo.cfg}. */
@@ -66,16 +67,21 @@ final class ServerProperties {
         // Requests are few and small, so waking a worker thread would cost more than serving them.
         put(properties, "nio.numWorkerThreads", 0);
         put(properties, "commitProcessor.numWorkerThreads", 0);
+        boolean hasTls = tls != null || ZooKeeperLogin.peers().hasKey();
         properties.put(
                 "serverCnxnFactory",
-                "org.apache.zookeeper.server." + (tls == null ? "NIOServerCnxnFactory" : "NettyServerCnxnFactory"));
-        if (tls != null) {
-            put(properties, "sslQuorum", true);
-            put(properties, "ssl.ciphersuites", ZooKeeperTls.suites(tls));
+                "org.apache.zookeeper.server." + (hasTls ? "NettyServerCnxnFactory" : "NIOServerCnxnFactory"));
+        if (hasTls) {
+            SSLContext context = TlsFiles.context(tls, ZooKeeperLogin.peers());
+            // Without certificates, the ports also take clear text, which 1.2.0 sends. EnsembleGuard decides about it.
+            put(properties, "sslQuorum", tls != null);
+            put(properties, "portUnification", tls == null);
+            put(properties, "client.portUnification", tls == null);
+            put(properties, "ssl.ciphersuites", ZooKeeperTls.suites(context));
             // The caller checks the other manager's name. A certificate cannot name the address that a pod calls from.
             put(properties, "ssl.quorum.clientHostnameVerification", false);
-            put(properties, "ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(tls));
-            put(properties, "ssl.quorum." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(tls));
+            put(properties, "ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.useInServers(context));
+            put(properties, "ssl.quorum." + ZooKeeperTls.PROPERTY, ZooKeeperTls.useInServers(context));
         }
         ZooKeeperLogin.configure(properties, tls != null);
         return properties;

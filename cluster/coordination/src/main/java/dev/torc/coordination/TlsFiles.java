@@ -1,7 +1,9 @@
 package dev.torc.coordination;
 
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
+import dev.torc.transport.tls.PeerContexts;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,9 +16,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keys this process's certificate and its key, as {@link TlsConfig#ofKeys} takes them
  * @param trusted PEM file with the certificates that have signed the other side's
- * @param context gives each new connection the current content of these files
+ * @param contexts give each new connection the current content of these files
  */
-public record TlsFiles(Path keys, Path trusted, SSLContext context) {
+public record TlsFiles(Path keys, Path trusted, PeerContexts contexts) {
+    /** Returns the context with these files alone. */
+    public SSLContext context() {
+        return contexts.context(PeerTls.NONE);
+    }
+
+    /** Returns a context that prefers the cluster's keys to the files, if there are any. */
+    public static SSLContext context(@Nullable TlsFiles files, PeerTls peers) {
+        return (files == null ? PeerContexts.WITHOUT_FILES : files.contexts).context(peers);
+    }
+
     /**
      * Reads a pair of options. Returns null if both are missing.
      *
@@ -45,7 +57,7 @@ public record TlsFiles(Path keys, Path trusted, SSLContext context) {
         TlsClient.check(policy.get());
         try {
             TlsConfig settings = TlsConfig.ofKeys(keys).withClients(TlsConfig.ClientCertificates.YES, trusted);
-            return new TlsFiles(keys, trusted, TlsClient.context(settings, policy));
+            return new TlsFiles(keys, trusted, PeerContexts.beside(settings, policy));
         } catch (IOException e) {
             throw new IOException(
                     "TLS files " + keys + " (expected: PEM, a certificate and its key) and " + trusted

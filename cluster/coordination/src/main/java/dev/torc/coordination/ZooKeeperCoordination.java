@@ -61,6 +61,9 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
      */
     private static final long START_NANOS = 5_000_000_000L;
 
+    /** ZooKeeper's client does not say why a handshake has failed, so some failures are followed by a probe. */
+    private static final int FAILURES_PER_CHECK = 7;
+
     private static final Duration CLOSING = Duration.ofSeconds(5);
 
     private final CoordinationSettings settings;
@@ -373,7 +376,8 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
         while (closed.getCount() > 0) {
             long triedNanos = System.nanoTime();
             ServerList list = servers;
-            if (keepSession(list.next(triedNanos), patienceMillis)) {
+            InetSocketAddress server = list.next(triedNanos);
+            if (keepSession(server, patienceMillis)) {
                 patienceMillis = FIRST_PATIENCE_MILLIS;
                 failures = 0;
                 lostNanos = System.nanoTime();
@@ -382,6 +386,9 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
             if (System.nanoTime() - triedNanos >= TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
                 list.avoidLast(System.nanoTime());
                 patienceMillis = Math.min(MAX_PATIENCE_MILLIS, patienceMillis + FIRST_PATIENCE_MILLIS);
+            } else if (failures % FAILURES_PER_CHECK == FAILURES_PER_CHECK - 1
+                    && settings.isPasswordRefusedBy(server)) {
+                reportPassword();
             }
             if (problem == null && System.nanoTime() - lostNanos > START_NANOS) {
                 report("ZooKeeper does not answer at " + servers);
@@ -421,14 +428,18 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
                 }
             }
         } catch (KeeperException.NoAuthException e) {
-            report("ZooKeeper refuses the password for " + root
-                    + " (expected: the one that the cluster was first started with)");
+            reportPassword();
         } catch (KeeperException | IOException e) {
             report("ZooKeeper at " + settings.addresses() + " is of no use: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         return false;
+    }
+
+    private void reportPassword() {
+        report("ZooKeeper refuses the password for " + root
+                + " (expected: the one that the cluster was first started with)");
     }
 
     private void serve(ZooKeeperSession next, String server) {

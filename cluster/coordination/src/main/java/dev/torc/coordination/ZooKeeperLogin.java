@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import dev.torc.transport.PeerTls;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
@@ -10,21 +11,29 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /**
  * Makes a manager's ZooKeeper require the cluster password on all of its ports. Otherwise the password protects only
- * the cluster's tree: anyone may open a session, and without TLS also join the ensemble.
+ * the cluster's tree: anyone may open a session, and without certificates also join the ensemble.
  *
  * <p>ZooKeeper creates this class by name and reads system properties, so the setting applies to the whole process.
  */
 public final class ZooKeeperLogin extends DigestAuthenticationProvider {
     private static volatile List<String> accepted = List.of();
+    private static volatile boolean usesSasl;
 
     /**
      * Sets the passwords for new connections. The first call must precede the start of the server.
      *
      * @param passwords all that are accepted; the first is presented to the other managers
+     * @param withSasl whether managers of 1.2.0 in the ensemble have {@code --require-password}
      */
-    public static void require(List<String> passwords) {
+    public static void require(List<String> passwords, boolean withSasl) {
+        usesSasl = withSasl;
         accepted = passwords.stream().distinct().toList();
         QuorumLogin.use(accepted);
+    }
+
+    /** Returns the keys of the accepted passwords, which are none unless they are required. */
+    static PeerTls peers() {
+        return PeerTls.accepting(() -> accepted);
     }
 
     /** @param hasTls whether managers already know each other by their certificates */
@@ -35,7 +44,7 @@ public final class ZooKeeperLogin extends DigestAuthenticationProvider {
         zooCfg.put("authProvider.digest", ZooKeeperLogin.class.getName());
         zooCfg.put("enforce.auth.enabled", "true");
         zooCfg.put("enforce.auth.schemes", "digest");
-        if (!hasTls) {
+        if (usesSasl && !hasTls) {
             zooCfg.put("quorum.auth.enableSasl", "true");
             zooCfg.put("quorum.auth.learnerRequireSasl", "true");
             zooCfg.put("quorum.auth.serverRequireSasl", "true");

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -64,7 +65,12 @@ final class ZooKeeperSession implements Watcher {
         password = settings.password();
         access = password == null ? Ids.OPEN_ACL_UNSAFE : TreePassword.accessBy(List.of(password));
         client = new ZooKeeper(
-                settings.addresses(), settings.timeoutMillis(), this, false, server, configuration(settings));
+                settings.addresses(),
+                settings.timeoutMillis(),
+                this,
+                false,
+                server,
+                configuration(settings.tlsFor(address)));
         logIn();
     }
 
@@ -74,15 +80,15 @@ final class ZooKeeperSession implements Watcher {
         }
     }
 
-    private static ZKClientConfig configuration(CoordinationSettings settings) {
+    private static ZKClientConfig configuration(@Nullable SSLContext tls) {
         ZKClientConfig configuration = new ZKClientConfig();
         configuration.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
-        if (settings.tls() != null) {
+        if (tls != null) {
             configuration.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
             configuration.setProperty(
                     ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
-            configuration.setProperty("zookeeper.ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(settings.tls()));
-            configuration.setProperty("zookeeper.ssl.ciphersuites", ZooKeeperTls.suites(settings.tls()));
+            configuration.setProperty("zookeeper.ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.useInSessions(tls));
+            configuration.setProperty("zookeeper.ssl.ciphersuites", ZooKeeperTls.suites(tls));
         }
         return configuration;
     }

@@ -15,31 +15,46 @@ import org.jspecify.annotations.Nullable;
  * Hands Torc's TLS context to ZooKeeper's servers and clients. ZooKeeper's own reloading misses the swapped link of a
  * Kubernetes secret, and it cannot read the form of keys that cert-manager writes.
  *
- * <p>ZooKeeper creates this class by its name, without arguments. So all of a process use the same files: the last.
+ * <p>ZooKeeper creates these classes by name, without arguments. So all sessions of a process use the same context, the
+ * last, and so do all of its servers.
  */
 public final class ZooKeeperTls implements Supplier<SSLContext> {
     /** The end of ZooKeeper's property that names this class. */
     static final String PROPERTY = "context.supplier.class";
 
-    private static volatile @Nullable TlsFiles files;
+    private static volatile @Nullable SSLContext ofSessions;
+    private static volatile @Nullable SSLContext ofServers;
 
-    /** Lets new connections use these files, and returns the value for {@link #PROPERTY}. */
-    static String use(TlsFiles chosen) {
-        files = chosen;
+    /** Lets new sessions use a context, and returns the value for {@link #PROPERTY}. */
+    static String useInSessions(SSLContext context) {
+        ofSessions = context;
         return ZooKeeperTls.class.getName();
+    }
+
+    static String useInServers(SSLContext context) {
+        ofServers = context;
+        return Servers.class.getName();
     }
 
     /**
      * Returns the value for ZooKeeper's property {@code ssl.ciphersuites}: all that Java offers, so that only a policy
      * narrows them. ZooKeeper's default lacks ChaCha20, which may be all that a node's {@code tls-ciphersuites} allows.
      */
-    static String suites(TlsFiles of) {
-        return String.join(",", of.context().getDefaultSSLParameters().getCipherSuites());
+    static String suites(SSLContext of) {
+        return String.join(",", of.getDefaultSSLParameters().getCipherSuites());
     }
 
     @Override
     public SSLContext get() {
-        return Objects.requireNonNull(files).context();
+        return Objects.requireNonNull(ofSessions);
+    }
+
+    /** Supplies the servers' context. */
+    public static final class Servers implements Supplier<SSLContext> {
+        @Override
+        public SSLContext get() {
+            return Objects.requireNonNull(ofServers);
+        }
     }
 
     /**

@@ -88,7 +88,7 @@ public final class ClusterObserver implements AutoCloseable {
     public ClusterObserver(CoordinationSettings settings, @Nullable String nodePassword) throws IOException {
         this.settings = settings;
         nodes = new NodeConnections(NodeAccess.of(settings, nodePassword), answers);
-        poll = new PulsePoll(nodes, settings.tls() == null ? 0 : WARM_UP_MS);
+        poll = new PulsePoll(nodes, settings.tls() == null && settings.password() == null ? 0 : WARM_UP_MS);
         coordination = new ZooKeeperCoordination(settings, answers);
         census = new ServerCensus(settings);
         tree = new PatchingCoordination(coordination);
@@ -427,7 +427,10 @@ public final class ClusterObserver implements AutoCloseable {
         return new IOException("no majority of the managers answers at " + settings.servers()
                 + (reason == null ? "" : " (" + reason + ")")
                 + ". Start them, or give their addresses with --managers or TORC_MANAGERS"
-                + (wasAnswered || settings.tls() != null ? "" : ". If they use TLS, add --tls-keys and --tls-trusted"));
+                + (wasAnswered || settings.password() != null ? "" : ". If they have a password, add --password-file")
+                + (wasAnswered || settings.tls() != null
+                        ? ""
+                        : ". If they use certificates, add --tls-keys and --tls-trusted"));
     }
 
     private static InterruptedIOException interrupted() {

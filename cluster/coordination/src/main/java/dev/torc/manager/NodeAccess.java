@@ -3,6 +3,7 @@ package dev.torc.manager;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.topology.Node;
+import dev.torc.transport.PeerTls;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -12,18 +13,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param password password of the nodes' default user, for nodes that do not accept the secret, or null
  * @param tls for nodes that have a port for TLS; null if such ports are not used
+ * @param peers the cluster's key, which may replace {@code tls}
  * @param currentSecret returns the secret that the members of the cluster share, or null
  */
-record NodeAccess(@Nullable String password, @Nullable SSLSocketFactory tls, Supplier<@Nullable String> currentSecret) {
+record NodeAccess(
+        @Nullable String password,
+        @Nullable SSLSocketFactory tls,
+        PeerTls peers,
+        Supplier<@Nullable String> currentSecret) {
     static NodeAccess of(CoordinationSettings settings, @Nullable String password) {
         SSLSocketFactory tls =
                 settings.tls() == null ? null : settings.tls().context().getSocketFactory();
-        return new NodeAccess(password, tls, () -> ClusterSecret.of(settings));
+        return new NodeAccess(password, tls, settings.peers(), () -> ClusterSecret.of(settings));
     }
 
     /** Returns the node's port for this manager, or 0 if it has none. */
     int port(Node node) {
-        return tls(node) != null ? node.tlsPort() : node.port();
+        return tls != null || peers.hasKey() ? node.linkPort(tls != null) : node.port();
     }
 
     @Nullable SSLSocketFactory tls(Node node) {

@@ -30,8 +30,8 @@ final class NodeLink implements AutoCloseable {
      * @throws java.net.ConnectException if the address refuses
      */
     NodeLink(Node node, NodeAccess access) throws IOException {
-        socket =
-                ClientSockets.connect(node.host(), access.port(node), access.tls(node), TIMEOUT_MILLIS, TIMEOUT_MILLIS);
+        socket = ClientSockets.connect(
+                node.host(), access.port(node), access.tls(node), access.peers(), TIMEOUT_MILLIS, TIMEOUT_MILLIS);
         try {
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, REPLY_MAX);
             logIn(access);

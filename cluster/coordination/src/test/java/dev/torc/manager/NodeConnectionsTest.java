@@ -12,6 +12,7 @@ import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
 import dev.torc.topology.ShardControl.Upstream;
 import dev.torc.topology.SlotTransfers.Progress;
+import dev.torc.transport.PeerTls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Large
 class NodeConnectionsTest {
-    private static final NodeAccess NO_PASSWORDS = new NodeAccess(null, null, () -> null);
+    private static final NodeAccess NO_PASSWORDS = new NodeAccess(null, null, PeerTls.NONE, () -> null);
 
     private static final Question QUESTION = new Question.HandOver(3, "b.7");
     private static final Pulse PULSE =
@@ -48,7 +49,8 @@ class NodeConnectionsTest {
 
     @Test
     void asksANodeAndNoticesItsEnd() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(new NodeAccess("secret", null, () -> "known"), Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(
+                        new NodeAccess("secret", null, PeerTls.NONE, () -> "known"), Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             Node node = node(1, fake.port());
             nodes.ask(node, QUESTION, answer);
@@ -95,7 +97,8 @@ class NodeConnectionsTest {
     /** Somebody may have changed the password with CONFIG SET. The node must not look dead then. */
     @Test
     void aNodeWithAnotherPasswordStillAnswers() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(new NodeAccess("old", null, () -> null), Runnable::run);
+        try (NodeConnections nodes =
+                        new NodeConnections(new NodeAccess("old", null, PeerTls.NONE, () -> null), Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             nodes.ask(node(1, fake.port()), QUESTION, answer);
             awaitHeard(PULSE.toString());
@@ -164,7 +167,7 @@ class NodeConnectionsTest {
         String noAuth = "-NOAUTH Authentication required.\r\n";
         try (NodeConnections open = new NodeConnections(NO_PASSWORDS, Runnable::run);
                 NodeConnections guarded =
-                        new NodeConnections(new NodeAccess("secret", null, () -> null), Runnable::run);
+                        new NodeConnections(new NodeAccess("secret", null, PeerTls.NONE, () -> null), Runnable::run);
                 FakeNode spare = new FakeNode(words -> loading);
                 FakeNode guardedSpare = new FakeNode(words -> words.contains("AUTH") ? loading : noAuth);
                 FakeNode other = new FakeNode(words -> words.contains("AUTH") ? "-WRONGPASS\r\n" : noAuth)) {

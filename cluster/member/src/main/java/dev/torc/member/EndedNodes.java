@@ -37,7 +37,7 @@ final class EndedNodes {
     }
 
     private static boolean refuses(Node node) {
-        int port = node.port() != 0 ? node.port() : node.tlsPort();
+        int port = node.linkPort(false);
         try {
             ClientSockets.connect(node.host(), port, null, CONNECT_MS, CONNECT_MS)
                     .close();

@@ -41,7 +41,7 @@ record NodeCheck(ZooKeeperCoordination coordination, NodePlace place, BooleanSup
         List<Finding> findings = new ArrayList<>();
         for (String replica : shard.replicas()) {
             if (!replica.equals(self.id()) && topology.node(replica) instanceof Node other) {
-                int port = encrypted ? other.tlsPort() : other.port();
+                int port = other.linkPort(encrypted);
                 if (LinkProbe.of(other.host(), port) != LinkProbe.ACCEPTED) {
                     findings.add(new Finding(Kind.REPLICA_LINK, self.address(), other.address(), port));
                 }

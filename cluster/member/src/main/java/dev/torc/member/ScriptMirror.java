@@ -123,7 +123,7 @@ final class ScriptMirror implements AutoCloseable {
         }
 
         private void send(List<Offer> due) throws IOException {
-            int port = server.settings().tls.replication.isOn() ? node.tlsPort() : node.port();
+            int port = node.linkPort(server.settings().tls.replication.isOn());
             try (Socket socket = connector.connect(node.host(), port)) {
                 socket.setSoTimeout(Connector.CONNECT_MS);
                 RespClient client = Login.client(socket, server, REPLY_MAX);

@@ -97,7 +97,7 @@ final class ShardReplication implements ShardControl {
     private void connect() {
         Node followed = primary;
         if (followed != null) {
-            replication.follow(followed.host(), encrypted ? followed.tlsPort() : followed.port(), epoch);
+            replication.follow(followed.host(), followed.linkPort(encrypted), epoch);
         }
     }
 

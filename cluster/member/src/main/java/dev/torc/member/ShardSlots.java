@@ -32,7 +32,7 @@ record ShardSlots(MovingSlots slots, boolean encrypted) implements SlotTransfers
                 move.id(),
                 set(move.slots()),
                 fetch.source().host(),
-                encrypted ? fetch.source().tlsPort() : fetch.source().port(),
+                fetch.source().linkPort(encrypted),
                 fetch.sourceEpoch(),
                 move.maxRate());
     }

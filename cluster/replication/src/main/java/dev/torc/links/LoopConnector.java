@@ -47,7 +47,7 @@ public final class LoopConnector {
                     open(loop, () -> Pipe.open(loop, handlers, server.sessions()), failed);
                 } else {
                     InetSocketAddress address = probe(to);
-                    open(loop, () -> loop.connect(address, to.isTls, handlers), failed);
+                    open(loop, () -> loop.connect(address, to.isTls, server.peers(), handlers), failed);
                 }
             } catch (IOException | RuntimeException e) {
                 failed.accept(e);

@@ -9,7 +9,10 @@ import java.net.Socket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Opens {@linkplain ClientSockets#link links} to other servers, encrypted with {@code tls-replication}. */
+/**
+ * Opens {@linkplain ClientSockets#link links} to other servers, encrypted with the cluster's key or
+ * {@code tls-replication}.
+ */
 public final class SocketConnector implements Connector {
     private final TorcServer server;
     private @Nullable TlsConfig settings;
@@ -21,15 +24,16 @@ public final class SocketConnector implements Connector {
 
     @Override
     public Socket connect(String host, int port) throws IOException {
-        SSLSocketFactory tls = server.state().settings().tls.replication.isOn() ? sockets() : null;
-        return ClientSockets.link(host, port, tls, CONNECT_MS, CONNECT_MS);
+        return ClientSockets.link(host, port, certificates(), server.peers(), CONNECT_MS, CONNECT_MS);
     }
 
     @Override
     public Socket connectForCopies(String host, int port) throws IOException {
-        return server.state().settings().tls.replication.isOn()
-                ? connect(host, port)
-                : ClientSockets.linkWithChannel(host, port, CONNECT_MS, CONNECT_MS);
+        return ClientSockets.linkWithChannel(host, port, certificates(), server.peers(), CONNECT_MS, CONNECT_MS);
+    }
+
+    private @Nullable SSLSocketFactory certificates() throws IOException {
+        return server.state().settings().tls.replication.isOn() ? sockets() : null;
     }
 
     /** Keeps the factory while the settings stay, because it has the last valid files while new ones are written. */

@@ -45,7 +45,7 @@ final class ExpectedClients {
         Target primary = role.target();
         if (areExpected && (primary == null || server.nanoTime() - deadlineNs >= 0)) {
             areExpected = false;
-            boolean isTls = server.settings().tls.replication.isOn();
+            boolean isTls = server.settings().linksUseTlsPort();
             Maintenance.of(server)
                     .releaseArrivals(
                             primary == null ? null : new Destination(primary.host(), primary.port(), isTls, true));

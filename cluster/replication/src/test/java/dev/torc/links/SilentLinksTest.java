@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.peers.Large;
 import dev.torc.peers.SilentNetwork;
 import dev.torc.transport.ClientSockets;
+import dev.torc.transport.PeerTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -75,7 +76,7 @@ class SilentLinksTest {
         }
 
         private static Socket link(ServerSocket to) throws IOException {
-            return ClientSockets.link(HOST, to.getLocalPort(), null, CONNECT_MS, READ_MS);
+            return ClientSockets.link(HOST, to.getLocalPort(), null, PeerTls.NONE, CONNECT_MS, READ_MS);
         }
     }
 }

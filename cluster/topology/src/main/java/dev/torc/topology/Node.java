@@ -32,6 +32,11 @@ public record Node(String id, long start, String host, int port, int tlsPort, St
         return id + "." + start;
     }
 
+    /** Returns the port for links from other processes. With the cluster's key, they can use either. */
+    public int linkPort(boolean prefersTls) {
+        return port == 0 || prefersTls && tlsPort != 0 ? tlsPort : port;
+    }
+
     /** Returns {@code host:port}, with the port for TLS if the node has no other. */
     public String address() {
         return host + ":" + (port != 0 ? port : tlsPort);

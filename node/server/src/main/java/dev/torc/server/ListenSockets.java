@@ -223,7 +223,12 @@ final class ListenSockets {
                 },
                 pathOrNull(tls.dhParametersFile.value()),
                 policy(tls),
-                Library.valueOf(tls.library.choice().toUpperCase(Locale.ROOT)));
+                library(tls),
+                false);
+    }
+
+    static Library library(TlsSettings tls) {
+        return Library.valueOf(tls.library.choice().toUpperCase(Locale.ROOT));
     }
 
     static TlsPolicy policy(TlsSettings tls) {

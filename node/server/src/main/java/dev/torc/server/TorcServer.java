@@ -19,6 +19,7 @@ import dev.torc.server.hosting.LocalHosting;
 import dev.torc.server.session.ClientEviction;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.server.session.SessionFactory;
+import dev.torc.settings.ClusterSettings;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
 import dev.torc.storage.FileStorage;
@@ -26,8 +27,10 @@ import dev.torc.storage.Storage;
 import dev.torc.store.Compression;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.text.TextFile;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.Transport;
@@ -275,7 +278,11 @@ public final class TorcServer implements AutoCloseable {
         ssd = SsdThreads.start(state, LOG);
         compression.followSetting();
         persistence.beginLoading();
+        readAdminPasswords();
         listening.guardLinks();
+        if (settings.cluster.managers.isSet()) {
+            transport.tls().admitPeers(peers(), ListenSockets.library(settings.tls));
+        }
         listening.listen(transport);
         if (listening.needsTls()) {
             startTls();
@@ -389,6 +396,17 @@ public final class TorcServer implements AutoCloseable {
         return sessions;
     }
 
+    private void readAdminPasswords() throws IOException {
+        if (settings.security.adminPasswordFile.isSet()) {
+            Path file = FileNames.path(settings.security.adminPasswordFile.value());
+            List<String> passwords = TextFile.passwords(file);
+            if (passwords.isEmpty()) {
+                throw new IOException("admin-password-file, " + file + " (expected: a password)");
+            }
+            Users.of(state).requireAdminPassword(passwords);
+        }
+    }
+
     PageHeap pages() {
         return pages;
     }
@@ -400,6 +418,14 @@ public final class TorcServer implements AutoCloseable {
      */
     public TlsConfig outgoingTls() throws IOException {
         return ListenSockets.outgoingTls(settings.tls);
+    }
+
+    /** Returns the keys for links between the processes of this server's cluster. */
+    public PeerTls peers() {
+        ClusterSettings own = settings.cluster;
+        return own.managers.isSet()
+                ? PeerTls.accepting(() -> List.of(own.password.value(), own.extraPassword.value()))
+                : PeerTls.NONE;
     }
 
     /** Returns the versions and ciphers that TLS may use now. */

@@ -1,11 +1,15 @@
 package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.RespConnection;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.transport.ClientSockets;
+import dev.torc.transport.PeerTls;
+import dev.torc.transport.PeerTlsMode;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.tls.TlsClient;
@@ -50,6 +54,24 @@ class BusyTlsTest {
     private static String ask(RespClient client, String... words) throws IOException {
         client.send(words);
         return client.receive().text();
+    }
+
+    @Test
+    void aPeerConnectsWhileAScriptHoldsUpTheLoops() throws IOException {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 50", "event-loops 1");
+                RespConnection runner = new RespConnection("127.0.0.1", server.port());
+                RespConnection watcher = new RespConnection("127.0.0.1", server.port())) {
+            server.server().transport().tls().admitPeers(PeerTls.of("a"), TlsConfig.Library.AUTO);
+            runner.send("EVAL \"while true do end\" 0\r\n");
+            await().until(() -> watcher.call("PING").text().startsWith("BUSY"));
+            PeerTls peers = PeerTls.of("a").in(PeerTlsMode.REQUIRE);
+            Socket socket = ClientSockets.connect("127.0.0.1", server.port(), null, peers, TIMEOUT_MS, TIMEOUT_MS);
+            try (RespClient peer = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket)) {
+                assertThat(ask(peer, "SCRIPT", "KILL")).isEqualTo("OK");
+                assertThat(runner.read().text()).contains("Script killed");
+                assertThat(ask(peer, "PING")).isEqualTo("PONG");
+            }
+        }
     }
 
     @Test

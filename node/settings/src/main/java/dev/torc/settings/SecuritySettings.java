@@ -16,6 +16,13 @@ public final class SecuritySettings extends SettingGroup {
                     "direct-passwords",
                     "SHA-256 digests of passwords that replace the default user's own for clients that come without a proxy")
             .asSensitive());
+    public final TextSetting adminPasswordFile = text(
+            own(
+                            "admin-password-file",
+                            "File with the passwords, one per line, that the default user needs for administration; empty: none needed")
+                    .asImmutable(),
+            "",
+            TextSetting.Rule.ANY);
     public final ChoiceSetting enableProtectedConfigs = choice(
             used(
                             "enable-protected-configs",

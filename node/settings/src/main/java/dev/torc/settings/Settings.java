@@ -340,4 +340,10 @@ public final class Settings {
             undo.reversed().forEach(Runnable::run);
         }
     }
+
+    /** Whether links between nodes go to their TLS ports: by choice, or because a cluster's nodes have no others. */
+    public boolean linksUseTlsPort() {
+        return tls.replication.isOn()
+                || cluster.managers.isSet() && network.port.intValue() == 0 && tls.port.intValue() != 0;
+    }
 }

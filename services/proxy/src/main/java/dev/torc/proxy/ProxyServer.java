@@ -187,10 +187,19 @@ public final class ProxyServer implements AutoCloseable {
         LinkSettings nodes = settings.clients().nodes();
         TlsConfig tls = settings.nodeTls();
         return new NodeLogin(
-                nodes.user(), nodes.password(), tls == null ? null : TlsClient.sockets(tls), nodes.secret());
+                nodes.user(),
+                nodes.password(),
+                tls == null ? null : TlsClient.sockets(tls),
+                nodes.secret(),
+                nodes.peers());
     }
 
     private void useCertificates() throws IOException {
+        if (node == null) {
+            TlsConfig.Library library =
+                    settings.tls() instanceof TlsConfig tls ? tls.library() : TlsConfig.Library.AUTO;
+            transport.tls().admitPeers(settings.clients().nodes().peers().tls(), library);
+        }
         if (settings.tls() instanceof TlsConfig tls) {
             if (node == null) {
                 transport.tls().serve(tls);

@@ -9,6 +9,7 @@ import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.OneServer;
+import dev.torc.proxy.topology.PeerLinks;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.RoutedSource;
 import java.io.IOException;
@@ -28,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DefaultUserTest {
     private static ProxyServer start(FakeServer node, @Nullable String password) {
         Tenants tenants = TestProxy.tenants(new Tenant.Settings("default", password, 0, 0));
-        LinkSettings links = new LinkSettings(null, "nodes", false, 30_000, 30_000, "secret", password == null);
+        LinkSettings links =
+                new LinkSettings(null, "nodes", false, 30_000, 30_000, "secret", password == null, PeerLinks.NONE);
         Placement one = new OneServer(NodeAddress.parse("127.0.0.1:" + node.port()));
         return TestProxy.start(
                 new ProxySettings(

@@ -5,6 +5,7 @@ import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.SocketInfo;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
@@ -152,7 +153,7 @@ final class SimulatedLoop implements EventLoop {
     }
 
     @Override
-    public void connect(InetSocketAddress address, boolean tls, HandlerFactory factory) {
+    public void connect(InetSocketAddress address, boolean tls, PeerTls peers, HandlerFactory factory) {
         Socket socket = accept(address.toString(), factory);
         connected.accept(address, socket);
     }

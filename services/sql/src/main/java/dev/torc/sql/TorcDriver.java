@@ -30,8 +30,17 @@ import org.jspecify.annotations.Nullable;
 public final class TorcDriver implements Driver {
     private static final String PREFIX = "jdbc:torc://";
     private static final String CANNOT_CONNECT = "08001";
-    private static final List<String> OPTIONS =
-            List.of("user", "password", "database", "replicas", "timeout", "rate", "sample", "tlsTrusted", "tlsKeys");
+    private static final List<String> OPTIONS = List.of(
+            "user",
+            "password",
+            "database",
+            "replicas",
+            "timeout",
+            "rate",
+            "sample",
+            "tlsTrusted",
+            "tlsKeys",
+            "tlsAnyName");
 
     static {
         try {
@@ -89,7 +98,11 @@ public final class TorcDriver implements Driver {
     }
 
     private static NodeAccess access(Properties options, ServerAddress address) throws IOException {
-        NodeAccess files = NodeAccess.of(null, path(options, "tlsKeys"), path(options, "tlsTrusted"));
+        NodeAccess files = NodeAccess.of(
+                null,
+                path(options, "tlsKeys"),
+                path(options, "tlsTrusted"),
+                !Boolean.parseBoolean(text(options, "tlsAnyName")));
         String password = text(options, "password");
         String user = text(options, "user");
         return new NodeAccess(

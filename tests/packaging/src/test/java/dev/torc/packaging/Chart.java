@@ -22,6 +22,8 @@ final class Chart {
     /** The chart of commit 10c41fa3. */
     static final Path RELEASED = Commands.ROOT.resolve("tests/packaging/src/test/resources/released-chart");
 
+    static final String ADMIN_PASSWORD = "of-operators";
+
     final Map<String, Map<String, Object>> objects = new TreeMap<>();
 
     Chart(String text) {
@@ -99,7 +101,16 @@ final class Chart {
     Chart withPassword(String password) {
         String settings = "requirepass %1$s\nmasterauth %1$s\ncluster-password among-us\n".formatted(password);
         return withSecret(
-                "shop-torc", Map.of("password", password, "cluster-password", "among-us", "nodes.conf", settings));
+                "shop-torc",
+                Map.of(
+                        "password",
+                        password,
+                        "admin-password",
+                        ADMIN_PASSWORD,
+                        "cluster-password",
+                        "among-us",
+                        "nodes.conf",
+                        settings));
     }
 
     /** Returns the entries of a config map or a secret. */

@@ -122,6 +122,13 @@ class ChartPodsTest {
 
         Pod primary = ask(first, "ROLE").startsWith("master") ? first : second;
         Pod replica = primary == first ? second : first;
+        for (Pod pod : List.of(primary, proxy)) {
+            assertThat(ask(pod, "ACL", "SETUSER", "intruder", "on", "nopass", "+@all"))
+                    .startsWith("NOPERM");
+            assertThat(ask(pod, "CONFIG", "GET", "cluster-password")).doesNotContain("among-us");
+        }
+        assertThat(askAs(primary, "default", Chart.ADMIN_PASSWORD, "ACL", "SETUSER", "reports"))
+                .isEqualTo("OK");
         assertThat(primary.stop()).contains("127.0.0.1:" + primary.port + " is not a primary: it can be stopped");
         assertThat(ask(replica, "ROLE")).startsWith("master");
         assertThat(ask(proxy, "GET", "a")).isEqualTo("1");
@@ -134,9 +141,10 @@ class ChartPodsTest {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(console.log()).contains("The console is at"));
         String page = "http://127.0.0.1:" + console.port + "/v1/cluster";
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Commands.run("curl", "-s", "-u", "default:" + PASSWORD, page))
-                        .as("the console reaches nodes and managers")
-                        .contains("missingManagers"));
+                .untilAsserted(
+                        () -> assertThat(Commands.run("curl", "-s", "-u", "default:" + Chart.ADMIN_PASSWORD, page))
+                                .as("the console reaches nodes and managers")
+                                .contains("missingManagers"));
         return new Running(replica, primary, proxy);
     }
 

@@ -92,6 +92,16 @@ class KubernetesUpgradeTest {
         awaitReplaced("managers-1");
         release.available(List.of("managers-1"));
         awaitReplaced("managers-3");
+        String upgrade = "/api/v1/namespaces/drained/configmaps";
+        for (String next : List.of("managers-2", "nodes-1", "nodes-0")) {
+            assertThat(cluster.get(upgrade).toString()).as("older pods run").contains("shop-torc-upgrade");
+            release.available(PODS);
+            awaitReplaced(next);
+        }
+        release.available(PODS);
+        await().atMost(ControlPlane.PATIENCE).until(() -> updater.passes("readinessProbe"));
+        release.upgrade(NEXT);
+        assertThat(cluster.get(upgrade).toString()).doesNotContain("shop-torc-upgrade");
     }
 
     @Test

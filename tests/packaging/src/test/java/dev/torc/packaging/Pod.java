@@ -100,7 +100,11 @@ final class Pod implements AutoCloseable {
 
     private Map<String, String> files(Chart chart, Map<String, Object> source) {
         if (source.containsKey("configMap")) {
-            Map<String, String> entries = chart.entries("ConfigMap " + at(source, "configMap", "name"));
+            String name = "ConfigMap " + at(source, "configMap", "name");
+            if (map(source.get("configMap")).containsKey("optional") && !chart.objects.containsKey(name)) {
+                return Map.of();
+            }
+            Map<String, String> entries = chart.entries(name);
             entries.replaceAll((_, text) -> here(text));
             return entries;
         }
@@ -145,7 +149,7 @@ final class Pod implements AutoCloseable {
 
     private Object valueOf(Map<String, Object> variable) {
         if (variable.containsKey("value")) {
-            return at(variable, "value");
+            return here(at(variable, "value").toString());
         }
         if (Chart.map(variable.get("valueFrom")).containsKey("fieldRef")) {
             return fields.getOrDefault(

@@ -61,13 +61,12 @@ public final class Cluster {
     /** Creates a cluster of which these nodes are known. */
     public static Cluster of(NodeAccess access, List<Node> nodes) {
         List<ServerAddress.Host> hosts = nodes.stream()
-                .map(node -> new ServerAddress.Host(
-                        node.host(), access.tls() != null && node.tlsPort() != 0 ? node.tlsPort() : node.port()))
+                .map(node -> new ServerAddress.Host(node.host(), node.linkPort(access.tls() != null)))
                 .toList();
         boolean isPlain = nodes.stream().allMatch(node -> node.tlsPort() == 0);
         return new Cluster(
                 new ServerAddress(hosts, false, null, null, null, null),
-                isPlain ? new NodeAccess(access.password(), null, access.user()) : access);
+                isPlain ? new NodeAccess(access.password(), null, access.user()).with(access.peers()) : access);
     }
 
     public ServerAddress address() {

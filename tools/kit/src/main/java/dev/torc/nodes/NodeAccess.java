@@ -6,6 +6,7 @@ import dev.torc.text.TextFile;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
 import dev.torc.transport.ClientSockets;
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
@@ -23,19 +24,21 @@ import org.jspecify.annotations.Nullable;
  * @param user null for the default user
  * @param isPasswordOptional whether a server that has no password is accepted too
  * @param secret the {@link ClusterSecret}, which is tried before the user and password; null for none
+ * @param peers the cluster's key, which encrypts but logs nobody in
  */
 public record NodeAccess(
         @Nullable String password,
         @Nullable SSLSocketFactory tls,
         @Nullable String user,
         boolean isPasswordOptional,
-        @Nullable String secret) {
+        @Nullable String secret,
+        PeerTls peers) {
     public NodeAccess(
             @Nullable String password,
             @Nullable SSLSocketFactory tls,
             @Nullable String user,
             boolean isPasswordOptional) {
-        this(password, tls, user, isPasswordOptional, null);
+        this(password, tls, user, isPasswordOptional, null, PeerTls.NONE);
     }
 
     public NodeAccess(@Nullable String password, @Nullable SSLSocketFactory tls, @Nullable String user) {
@@ -53,9 +56,11 @@ public record NodeAccess(
      * @param password a file whose first line is the password
      * @param keys a PEM file with a certificate and its key, for servers that require one
      * @param trusted a PEM file with certificates to verify the server by; null for no TLS
+     * @param checksName whether a server's certificate must name its host
      * @throws IOException if a file is invalid
      */
-    public static NodeAccess of(@Nullable Path password, @Nullable Path keys, @Nullable Path trusted)
+    public static NodeAccess of(
+            @Nullable Path password, @Nullable Path keys, @Nullable Path trusted, boolean checksName)
             throws IOException {
         if (keys != null && trusted == null) {
             throw new IOException(
@@ -63,13 +68,15 @@ public record NodeAccess(
         }
         return new NodeAccess(
                 firstLine(password),
-                trusted == null ? null : context(keys, trusted).getSocketFactory());
+                trusted == null ? null : context(keys, trusted, checksName).getSocketFactory());
     }
 
-    /** @param trusted null to trust the JVM's authorities, and to check the host's name */
-    static SSLContext context(@Nullable Path keys, @Nullable Path trusted) throws IOException {
+    /** @param trusted null to trust the JVM's authorities, which always checks the host's name */
+    static SSLContext context(@Nullable Path keys, @Nullable Path trusted, boolean checksName) throws IOException {
         Path own = keys == null ? Path.of("") : keys;
-        return TlsClient.context(TlsConfig.ofKeys(own).withClients(TlsConfig.ClientCertificates.NO, trusted));
+        return TlsClient.context(TlsConfig.ofKeys(own)
+                .withClients(TlsConfig.ClientCertificates.NO, trusted)
+                .checkingName(checksName));
     }
 
     /**
@@ -110,14 +117,23 @@ public record NodeAccess(
     }
 
     /**
-     * Returns an access that does not depend on the default user. One that names a user is returned as it is.
+     * Returns an access that does not depend on the default user. One that names a user keeps its login.
      *
      * @param clusterPassword null if it is unknown
      */
     public NodeAccess asMemberOf(String cluster, @Nullable String clusterPassword) {
-        return user != null
-                ? this
-                : new NodeAccess(password, tls, null, isPasswordOptional, ClusterSecret.of(clusterPassword, cluster));
+        String member = user == null ? ClusterSecret.of(clusterPassword, cluster) : null;
+        return new NodeAccess(password, tls, user, isPasswordOptional, member, PeerTls.of(clusterPassword));
+    }
+
+    /** Returns an access with the same encryption and another login. */
+    public NodeAccess as(@Nullable String otherUser, @Nullable String otherPassword) {
+        return new NodeAccess(otherPassword, tls, otherUser, false, null, peers);
+    }
+
+    /** Returns an access with the same login that encrypts with a cluster's keys. */
+    public NodeAccess with(PeerTls keys) {
+        return new NodeAccess(password, tls, user, isPasswordOptional, secret, keys);
     }
 
     /** Leaves the password out. */
@@ -173,13 +189,13 @@ public record NodeAccess(
 
     private NodeClient open(Node node, int answerMillis, long replyBytesMax, boolean isLink) throws IOException {
         boolean encrypted = tls != null && node.tlsPort() != 0;
-        if (!encrypted && node.port() == 0) {
+        if (!encrypted && node.port() == 0 && !peers.hasKey()) {
             throw new IOException(node.host() + ":" + node.tlsPort()
                     + " serves only TLS (expected: --tls-keys and --tls-trusted, to reach it)");
         }
         return new NodeClient(
                 node.host(),
-                encrypted ? node.tlsPort() : node.port(),
+                node.linkPort(encrypted),
                 encrypted ? tls : null,
                 this,
                 answerMillis,

@@ -7,6 +7,7 @@ import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.transport.ClientSockets;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -63,8 +64,8 @@ public final class NodeClient implements AutoCloseable {
         Socket socket = null;
         try {
             socket = isLink
-                    ? ClientSockets.link(host, port, tls, CONNECT_MS, answerMillis)
-                    : ClientSockets.connect(host, port, tls, CONNECT_MS, answerMillis);
+                    ? ClientSockets.link(host, port, tls, login.peers(), CONNECT_MS, answerMillis)
+                    : ClientSockets.connect(host, port, tls, login.peers(), CONNECT_MS, answerMillis);
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, replyBytesMax);
             logIn(login);
         } catch (IOException e) {
@@ -93,6 +94,12 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private IOException named(IOException e) {
+        if (TlsClient.isWrongName(e)) {
+            return new IOException(
+                    address + ": " + e.getMessage()
+                            + " Connect by a name that the certificate has, or skip this check with --tls-any-name",
+                    e);
+        }
         return e instanceof ErrorReplyException error
                 ? new RefusedException(address, error.text())
                 : new IOException(address + ": " + e.getMessage(), e);

@@ -30,6 +30,8 @@ public final class ServerOptions {
     /** Passed by {@code torc up} and the chart, whose clusters have the default name. */
     private static final String CLUSTER_PASSWORD = "cluster-password-file";
 
+    private static final String ANY_NAME = "tls-any-name";
+
     private final String name;
     private final String prefix;
     private final String whose;
@@ -105,6 +107,7 @@ public final class ServerOptions {
                 "FILE",
                 "use TLS; PEM file with the certificates to trust (default for rediss://: the JVM's authorities)");
         add(option("tls-keys", Path.class), "FILE", "PEM file with a client certificate and key for " + whose);
+        add(option(ANY_NAME, boolean.class), "", "accept a trusted certificate that does not name the host");
         add(option(CLUSTER_PASSWORD, Path.class).hidden(true), "FILE", "log in as a member of the cluster");
     }
 
@@ -134,11 +137,16 @@ public final class ServerOptions {
 
     /** Returns the arguments with which another command logs in like this one. They name files, and hold no secret. */
     public String[] loginArguments() {
-        return Stream.of("user", "password-file", CLUSTER_PASSWORD, "tls-trusted", "tls-keys")
+        Stream<String> files = Stream.of("user", "password-file", CLUSTER_PASSWORD, "tls-trusted", "tls-keys")
                 .map(prefix::concat)
                 .filter(option -> value(option) != null)
-                .flatMap(option -> Stream.of(option, String.valueOf(this.<Object>value(option))))
+                .flatMap(option -> Stream.of(option, String.valueOf(this.<Object>value(option))));
+        return Stream.concat(files, checksName() ? Stream.empty() : Stream.of(prefix + ANY_NAME))
                 .toArray(String[]::new);
+    }
+
+    private boolean checksName() {
+        return !Boolean.TRUE.equals(value(prefix + ANY_NAME));
     }
 
     /** Whether the command line has an address. */
@@ -211,7 +219,7 @@ public final class ServerOptions {
         if (keys != null && !isEncrypted) {
             throw wrong(prefix + "tls-trusted is missing (expected: with " + prefix + "tls-keys, it or rediss://)");
         }
-        return isEncrypted ? NodeAccess.context(keys, trusted) : null;
+        return isEncrypted ? NodeAccess.context(keys, trusted, checksName()) : null;
     }
 
     private ParameterException wrong(String message) {

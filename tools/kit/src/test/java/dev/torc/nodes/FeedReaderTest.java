@@ -167,7 +167,7 @@ class FeedReaderTest {
             source.ask("set k" + i + " " + i + value);
         }
         awaitTrue(() -> source.ask("info everything").matches("(?s).*ssd_keys:[1-9].*"));
-        NodeAccess tls = NodeAccess.of(null, null, authority);
+        NodeAccess tls = NodeAccess.of(null, null, authority, true);
         FeedReader feed = FeedReader.open(tls.connect(tls.node("127.0.0.1", port)), null);
         open.add(feed);
 

@@ -15,6 +15,6 @@ class NodeAccessTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void noEditorChangesAPassword(String encoding, @TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("password"), "\uFEFFsü\r\n", Charset.forName(encoding));
-        assertThat(NodeAccess.of(file, null, null).password()).isEqualTo("sü");
+        assertThat(NodeAccess.of(file, null, null, true).password()).isEqualTo("sü");
     }
 }

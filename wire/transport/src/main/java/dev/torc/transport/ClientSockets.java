@@ -1,7 +1,9 @@
 package dev.torc.transport;
 
+import dev.torc.transport.tls.PeerContexts;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClientSockets {
     /** TCP repeats its request for a connection after one second, and then doubles the pause. */
     private static final int ATTEMPT_MILLIS = 1_500;
+
+    private static final int REPLY_BYTES_MAX = 4 << 10;
 
     private enum Use {
         PLAIN,
@@ -51,7 +55,14 @@ public final class ClientSockets {
     public static Socket connect(
             String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis)
             throws IOException {
-        return open(host, port, tls, connectMillis, silenceMillis, Use.PLAIN);
+        return connect(host, port, tls, PeerTls.NONE, connectMillis, silenceMillis);
+    }
+
+    /** Connects to a node, with the cluster's key in place of {@code tls} if its mode says so. */
+    public static Socket connect(
+            String host, int port, @Nullable SSLSocketFactory tls, PeerTls peers, int connectMillis, int silenceMillis)
+            throws IOException {
+        return open(host, port, tls, peers, connectMillis, silenceMillis, Use.PLAIN);
     }
 
     /**
@@ -59,40 +70,68 @@ public final class ClientSockets {
      * network has been silent for four seconds. So work goes on within about three seconds after a cut of any length.
      */
     public static Socket link(
-            String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis)
+            String host, int port, @Nullable SSLSocketFactory tls, PeerTls peers, int connectMillis, int silenceMillis)
             throws IOException {
-        return open(host, port, tls, connectMillis, silenceMillis, Use.LINK);
+        return open(host, port, tls, peers, connectMillis, silenceMillis, Use.LINK);
     }
 
     /**
-     * Connects like {@link #link} without TLS. The socket has a channel, which reads much data without a copy on the
-     * Java heap. An interrupt of a thread that uses the socket closes it.
+     * Connects like {@link #link}. Without TLS, the socket has a channel, which reads much data without a copy on the
+     * Java heap. An interrupt of a thread that uses such a socket closes it.
      */
-    public static Socket linkWithChannel(String host, int port, int connectMillis, int silenceMillis)
+    public static Socket linkWithChannel(
+            String host, int port, @Nullable SSLSocketFactory tls, PeerTls peers, int connectMillis, int silenceMillis)
             throws IOException {
-        return open(host, port, null, connectMillis, silenceMillis, Use.LINK_WITH_CHANNEL);
+        return open(host, port, tls, peers, connectMillis, silenceMillis, Use.LINK_WITH_CHANNEL);
     }
 
     private static Socket open(
-            String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis, Use use)
+            String host,
+            int port,
+            @Nullable SSLSocketFactory tls,
+            PeerTls peers,
+            int connectMillis,
+            int silenceMillis,
+            Use use)
             throws IOException {
-        Socket plain = dial(new InetSocketAddress(host, port), connectMillis, use, tls != null);
+        InetSocketAddress address = new InetSocketAddress(host, port);
+        PeerTls.Request request = peers.requestTo(address, tls != null);
+        Socket plain = dial(address, connectMillis, use, tls != null || request != null);
         try {
             if (use != Use.PLAIN) {
                 SilenceLimit.set(plain);
             }
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(silenceMillis);
-            if (tls == null) {
+            SSLSocketFactory agreed = request == null ? tls : negotiate(plain, request);
+            if (agreed == null) {
                 return plain;
             }
-            SSLSocket encrypted = (SSLSocket) tls.createSocket(plain, host, port, true);
+            SSLSocket encrypted = (SSLSocket) agreed.createSocket(plain, host, port, true);
             encrypted.startHandshake();
             return encrypted;
         } catch (IOException | RuntimeException e) {
             plain.close();
             throw e;
         }
+    }
+
+    /** Returns null if the connection continues in clear. */
+    private static @Nullable SSLSocketFactory negotiate(Socket plain, PeerTls.Request request) throws IOException {
+        plain.getOutputStream().write(request.encode());
+        InputStream in = plain.getInputStream();
+        int type = in.read();
+        int next = type;
+        for (int length = 1; next >= 0 && next != '\n' && length < REPLY_BYTES_MAX; length++) {
+            next = in.read();
+        }
+        if (next != '\n') {
+            throw new EOFException("it closed the connection before TLS began. If it is running, " + PeerTls.REFUSED);
+        }
+        if (type != '+' && request.isRequired()) {
+            throw new IOException(PeerTls.REFUSED);
+        }
+        return type == '+' ? PeerContexts.of(request.key()).getSocketFactory() : null;
     }
 
     /** Makes short attempts until the time is over. */
@@ -112,10 +151,10 @@ public final class ClientSockets {
     }
 
     private static Socket newSocket(Use use, boolean hasTls) throws IOException {
-        if (use == Use.LINK_WITH_CHANNEL) {
-            return SocketChannel.open().socket();
+        if (hasTls) {
+            return new TlsCarrier();
         }
-        return hasTls ? new TlsCarrier() : new Socket();
+        return use == Use.LINK_WITH_CHANNEL ? SocketChannel.open().socket() : new Socket();
     }
 
     /** Returns whether the other side closed the connection, and not this machine after a time-out. */

@@ -66,7 +66,9 @@ public interface Connection {
      */
     void wake();
 
-    /** Lets another handler serve the next turn, without a call to the current one. Not within a turn. */
+    /**
+     * Lets another handler serve the next turn. The current one finishes a running turn, and is not told of the close.
+     */
     default void replaceHandler(ConnectionHandler next) {
         throw new UnsupportedOperationException("only sockets can change their handler");
     }

@@ -68,6 +68,7 @@ public interface EventLoop extends Executor {
      * write that was given up could arrive a minute later, after newer ones.
      *
      * @param tls whether to begin with a TLS handshake, configured by {@link TlsOptions#connectWith}
+     * @param peers may use the cluster's key instead
      */
-    void connect(InetSocketAddress address, boolean tls, HandlerFactory handlers);
+    void connect(InetSocketAddress address, boolean tls, PeerTls peers, HandlerFactory handlers);
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param dhParameters a file that must exist but is not used ({@code tls-dh-params-file})
  * @param policy what may be negotiated
  * @param library what serves listeners ({@code tls-library}); Java makes all connections to other servers
+ * @param checksName whether a server whose certificate one of these authorities has signed must also name its host
  */
 public record TlsConfig(
         Path certificate,
@@ -27,7 +28,8 @@ public record TlsConfig(
         ClientCertificates clientCertificates,
         @Nullable Path dhParameters,
         TlsPolicy policy,
-        Library library) {
+        Library library,
+        boolean checksName) {
     /** Whether clients must show a certificate, the values of {@code tls-auth-clients}. */
     public enum ClientCertificates {
         /** Clients are not asked for a certificate. */
@@ -50,7 +52,16 @@ public record TlsConfig(
     /** Returns Redis's defaults with a certificate and a key, except that clients are not asked for certificates. */
     public static TlsConfig of(Path certificate, Path key) {
         return new TlsConfig(
-                certificate, key, null, null, null, ClientCertificates.NO, null, TlsPolicy.DEFAULT, Library.AUTO);
+                certificate,
+                key,
+                null,
+                null,
+                null,
+                ClientCertificates.NO,
+                null,
+                TlsPolicy.DEFAULT,
+                Library.AUTO,
+                false);
     }
 
     /**
@@ -70,18 +81,52 @@ public record TlsConfig(
      * @param signedBy file of the authorities that may have signed them
      */
     public TlsConfig withClients(ClientCertificates asked, @Nullable Path signedBy) {
-        return new TlsConfig(certificate, key, keyPassword, signedBy, caFolder, asked, dhParameters, policy, library);
+        return new TlsConfig(
+                certificate, key, keyPassword, signedBy, caFolder, asked, dhParameters, policy, library, checksName);
     }
 
     /** Returns these settings with another policy. */
     public TlsConfig with(TlsPolicy other) {
         return new TlsConfig(
-                certificate, key, keyPassword, caFile, caFolder, clientCertificates, dhParameters, other, library);
+                certificate,
+                key,
+                keyPassword,
+                caFile,
+                caFolder,
+                clientCertificates,
+                dhParameters,
+                other,
+                library,
+                checksName);
     }
 
     /** Returns these settings with another library. */
     public TlsConfig with(Library other) {
         return new TlsConfig(
-                certificate, key, keyPassword, caFile, caFolder, clientCertificates, dhParameters, policy, other);
+                certificate,
+                key,
+                keyPassword,
+                caFile,
+                caFolder,
+                clientCertificates,
+                dhParameters,
+                policy,
+                other,
+                checksName);
+    }
+
+    /** Returns these settings with or without the check of a server's name. */
+    public TlsConfig checkingName(boolean checks) {
+        return new TlsConfig(
+                certificate,
+                key,
+                keyPassword,
+                caFile,
+                caFolder,
+                clientCertificates,
+                dhParameters,
+                policy,
+                library,
+                checks);
     }
 }

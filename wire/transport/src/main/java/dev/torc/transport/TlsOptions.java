@@ -24,6 +24,13 @@ public interface TlsOptions {
      */
     void connectWith(TlsConfig settings) throws IOException;
 
+    /**
+     * Lets processes with an accepted cluster password switch any TCP connection to TLS.
+     *
+     * @param library also serves this transport's own links to peers
+     */
+    void admitPeers(PeerTls accepted, TlsConfig.Library library);
+
     /** Called by the transport when it closes. */
     void stopWatchingFiles();
 }

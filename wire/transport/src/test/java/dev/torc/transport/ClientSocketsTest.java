@@ -23,7 +23,8 @@ class ClientSocketsTest {
             });
             Thread.ofPlatform().start(accepted);
 
-            try (Socket client = ClientSockets.link("127.0.0.1", listener.getLocalPort(), tls, 0, Integer.MAX_VALUE)) {
+            try (Socket client =
+                    ClientSockets.link("127.0.0.1", listener.getLocalPort(), tls, PeerTls.NONE, 0, Integer.MAX_VALUE)) {
                 assertThat(client.getInputStream().read()).isEqualTo('+');
                 client.getOutputStream().write('!');
             }

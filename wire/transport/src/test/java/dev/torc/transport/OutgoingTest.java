@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Forwarder;
+import dev.torc.transport.TlsConfig.Library;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Connections that a loop opens to other servers. */
@@ -100,10 +105,14 @@ class OutgoingTest {
     }
 
     private Asking connect(LineServer from, int port) {
+        return connect(from, port, kind.isTls(), PeerTls.NONE);
+    }
+
+    private static Asking connect(LineServer from, int port, boolean tls, PeerTls peers) {
         EventLoop loop = from.transport().loops().getFirst();
         Asking asking = new Asking("echo hello\n");
-        loop.execute(() -> loop.connect(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), kind.isTls(), connection -> {
+        loop.execute(() ->
+                loop.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), tls, peers, connection -> {
                     assertThat(connection.remoteAddress()).isEqualTo("127.0.0.1:" + port);
                     asking.connection = connection;
                     return asking;
@@ -145,6 +154,47 @@ class OutgoingTest {
             Asking asking = connect(here, deaf.getLocalPort());
             assertThat(asking.heard.poll(50, TimeUnit.SECONDS)).isEqualTo("closed");
             assertThat(asking.heard).as("told once").isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BORINGSSL", "JAVA"})
+    void peersEncryptWithTheClusterPasswordOnEitherKindOfPort(Library library) throws Exception {
+        try (LineServer here = new LineServer(kind, 1);
+                LineServer there = new LineServer(kind, 1);
+                Forwarder wire = new Forwarder(there.listen("127.0.0.1").port())) {
+            StringBuffer seen = new StringBuffer();
+            wire.changeRequests(bytes -> {
+                seen.append(bytes);
+                return bytes;
+            });
+            here.transport().tls().admitPeers(PeerTls.NONE, library);
+            there.transport().tls().admitPeers(PeerTls.accepting(() -> List.of("old", "new")), Library.AUTO);
+            Asking asking = connect(here, wire.port(), false, PeerTls.of("new").in(PeerTlsMode.REQUIRE));
+            assertThat(asking.heard.poll(50, TimeUnit.SECONDS)).isEqualTo("hello\n");
+            assertThat(seen).startsWith("@STARTTLS ").doesNotContain("hello");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PREFER", "REQUIRE"})
+    void onlyALinkThatPrefersTlsContinuesInClear(PeerTlsMode mode) throws Exception {
+        try (LineServer here = new LineServer(kind, 1);
+                ServerSocket older = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Asking asking =
+                    connect(here, older.getLocalPort(), false, PeerTls.of("new").in(mode));
+            try (Socket accepted = older.accept()) {
+                accepted.getInputStream().readNBytes(PeerTls.REQUEST_BYTES);
+                accepted.getOutputStream().write("-ERR unknown command\r\n".getBytes(StandardCharsets.US_ASCII));
+                if (mode == PeerTlsMode.PREFER) {
+                    assertThat(accepted.getInputStream().readNBytes(11))
+                            .asString()
+                            .isEqualTo("echo hello\n");
+                } else {
+                    assertThatThrownBy(() -> accepted.getInputStream().read()).isInstanceOf(SocketException.class);
+                    assertThat(asking.heard.poll(50, TimeUnit.SECONDS)).isEqualTo("closed");
+                }
+            }
         }
     }
 }

@@ -216,7 +216,8 @@ class TlsTest {
                 ClientCertificates.YES,
                 null,
                 TlsPolicy.DEFAULT,
-                Library.AUTO));
+                Library.AUTO,
+                false));
         ask("client");
         assertThatThrownBy(() -> ask(null)).isInstanceOf(IOException.class);
     }
@@ -305,7 +306,16 @@ class TlsTest {
 
     private static TlsConfig withPassword(Path certificate, Path key, String password) {
         return new TlsConfig(
-                certificate, key, password, null, null, ClientCertificates.NO, null, TlsPolicy.DEFAULT, Library.AUTO);
+                certificate,
+                key,
+                password,
+                null,
+                null,
+                ClientCertificates.NO,
+                null,
+                TlsPolicy.DEFAULT,
+                Library.AUTO,
+                false);
     }
 
     private static byte[] encrypt(byte[] key, String password) throws GeneralSecurityException, IOException {

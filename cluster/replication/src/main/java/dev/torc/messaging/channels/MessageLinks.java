@@ -62,7 +62,7 @@ public final class MessageLinks implements AutoCloseable {
     }
 
     private int port(ClusterView.Node node) {
-        return server.settings().tls.replication.isOn() ? node.tlsPort() : node.port();
+        return node.portFor(server.settings().tls.replication.isOn());
     }
 
     private void follow(Set<Peer> peers) {

@@ -113,7 +113,7 @@ final class ShardLinks {
         ClusterView.Node node = shard.primary();
         boolean isTls = server.settings().tls.replication.isOn();
         boolean isThisServer = node.id().equals(view.myself().id());
-        return new Address(node.host(), isTls ? node.tlsPort() : node.port(), isTls, isThisServer);
+        return new Address(node.host(), node.portFor(isTls), isTls, isThisServer);
     }
 
     /** Closes the links to former primaries. Commands that wait for a silent one then go to its successor. */

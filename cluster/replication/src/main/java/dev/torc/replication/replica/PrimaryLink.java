@@ -449,7 +449,7 @@ public final class PrimaryLink {
         if (announced != 0) {
             return announced;
         }
-        boolean encrypted = server.settings().tls.replication.isOn();
+        boolean encrypted = server.settings().linksUseTlsPort();
         return encrypted
                 ? server.settings().tls.port.intValue()
                 : server.process().port();

@@ -47,7 +47,7 @@ final class AdmissionOrder {
                 .add(RunningScripts.of(server), COMMAND, BROADCAST)
                 .add(Users.of(server).gate(), EVERY_USE)
                 .add(new PermissionCheck(server, who -> ClientList.describe(who, server.wallMs(), false)), EVERY_USE)
-                .add(HostedSessions.of(server).applications(), COMMAND, BROADCAST, EXEC, SCRIPT)
+                .add(HostedSessions.of(server).applications(Users.of(server)), COMMAND, BROADCAST, EXEC, SCRIPT)
                 .add(UserCommands.outsideOfMulti(), COMMAND)
                 .add(new FormatCheck(server), EVERY_USE)
                 .add(script::checkDeclaration, SCRIPT)

@@ -119,7 +119,9 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
         RespValue listed = shard.get("nodes");
         for (RespValue node : listed == null ? List.<RespValue>of() : listed.items()) {
             String host = text(node, "ip");
-            String port = text(node, access.tls() == null ? "port" : "tls-port");
+            boolean isPlain = access.tls() == null
+                    && (node.get("port") != null || !access.peers().hasKey());
+            String port = text(node, isPlain ? "port" : "tls-port");
             Member member = new Member(
                     node(
                             access,

@@ -65,7 +65,7 @@ public final class Logins implements AutoCloseable {
         this.isReadOnly = isReadOnly;
         this.watching = own.password() == null ? null : own;
         // Without the name, a visitor would get the rights of a user that the console's certificate names.
-        this.ofNobody = nodesOf(new NodeAccess(null, own.tls(), "default"));
+        this.ofNobody = nodesOf(own.as("default", null));
     }
 
     private KnownNodes nodesOf(NodeAccess user) {
@@ -143,7 +143,7 @@ public final class Logins implements AutoCloseable {
         boolean isNew = nodes == null;
         if (nodes == null) {
             String name = credentials.name().isEmpty() ? null : credentials.name();
-            nodes = nodesOf(new NodeAccess(credentials.password(), own.tls(), name));
+            nodes = nodesOf(own.as(name, credentials.password()));
         }
         Commands commands = new Commands(nodes, connections, exchange.allowance());
         boolean isAccepted = isNew ? isAcceptedInTurn(commands) : commands.isAccepted();

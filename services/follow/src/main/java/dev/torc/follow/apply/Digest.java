@@ -1,6 +1,6 @@
 package dev.torc.follow.apply;
 
-import dev.torc.protocol.text.Digests;
+import dev.torc.text.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

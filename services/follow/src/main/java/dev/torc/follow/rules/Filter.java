@@ -2,7 +2,7 @@ package dev.torc.follow.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.torc.protocol.text.Digests;
+import dev.torc.text.Digests;
 import java.util.HexFormat;
 import java.util.Locale;
 

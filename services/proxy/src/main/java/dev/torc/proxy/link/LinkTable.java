@@ -145,7 +145,7 @@ public final class LinkTable {
         }
         all.add(link);
         try {
-            loop.connect(address, settings.tls(), link::opened);
+            loop.connect(address, settings.tls(), settings.peers().to(node), link::opened);
         } catch (IllegalStateException e) {
             LOG.warn("No connection to {}: {}", node, e.getMessage());
             link.closed();

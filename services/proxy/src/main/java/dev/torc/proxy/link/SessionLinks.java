@@ -102,7 +102,7 @@ public final class SessionLinks {
             return;
         }
         try {
-            loop.connect(address, settings.get().tls(), connection -> {
+            loop.connect(address, settings.get().tls(), settings.get().peers().to(node), connection -> {
                 SessionLink link = new SessionLink(this, node, connection, table.memory());
                 size++;
                 pool.expected.add(link);

@@ -1,7 +1,7 @@
 package dev.torc.proxy.topology;
 
 import dev.torc.memory.Memory;
-import dev.torc.protocol.text.Digests;
+import dev.torc.text.Digests;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

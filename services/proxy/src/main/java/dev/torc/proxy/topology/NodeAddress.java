@@ -21,6 +21,7 @@ public final class NodeAddress {
     private final boolean isName;
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
     private volatile @Nullable InetSocketAddress resolved;
+    private volatile boolean isManaged;
 
     private NodeAddress(String host, int port, int index) {
         this.host = host;
@@ -61,6 +62,15 @@ public final class NodeAddress {
     /** Returns the address's number, from 0 on. It is never given to another address. */
     public int index() {
         return index;
+    }
+
+    /** Whether the proxy's managers have named this address. */
+    boolean isManaged() {
+        return isManaged;
+    }
+
+    void markManaged() {
+        isManaged = true;
     }
 
     public String host() {

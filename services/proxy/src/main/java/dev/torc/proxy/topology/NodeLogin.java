@@ -22,14 +22,15 @@ public record NodeLogin(
         @Nullable String user,
         @Nullable String password,
         @Nullable SSLSocketFactory tls,
-        @Nullable String secret) {
+        @Nullable String secret,
+        PeerLinks peers) {
     private static final int TIMEOUT_MS = 1_000;
 
     /** Longest reply in bytes. CLUSTER SLOTS is the largest, in a cluster with hundreds of nodes. */
     private static final long REPLY_MAX = 64 << 20;
 
     public NodeLogin(@Nullable String user, @Nullable String password, @Nullable SSLSocketFactory tls) {
-        this(user, password, tls, null);
+        this(user, password, tls, null, PeerLinks.NONE);
     }
 
     /** Throws if a node refuses this login. A node that does not answer refuses nothing. */
@@ -50,7 +51,7 @@ public record NodeLogin(
 
     /** @param actsAsUsers whether to fail unless the login may act as other users */
     RespClient connect(NodeAddress node, boolean actsAsUsers) throws IOException {
-        Socket socket = ClientSockets.connect(node.host(), node.port(), tls, TIMEOUT_MS, TIMEOUT_MS);
+        Socket socket = ClientSockets.connect(node.host(), node.port(), tls, peers.to(node), TIMEOUT_MS, TIMEOUT_MS);
         try {
             RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, REPLY_MAX);
             if (!client.tryToAuthenticate(ClusterSecret.USER, secret)) { // the cluster password may be rotating

@@ -40,6 +40,7 @@ public final class WatchedManagers implements TopologySource {
     private final ZooKeeperCoordination coordination;
     private final PatchingCoordination tree;
     private final boolean tls;
+    private final boolean hasKey;
     private final boolean allowsMultiSlot;
     private final @Nullable String zone;
     private final Consumer<Placement> listener;
@@ -71,6 +72,7 @@ public final class WatchedManagers implements TopologySource {
             Consumer<Placement> listener) {
         this.allowsMultiSlot = allowsMultiSlot;
         this.tls = tls;
+        this.hasKey = managers.peers().hasKey();
         this.zone = zone;
         this.listener = listener;
         this.coordination = new ZooKeeperCoordination(managers, answers);
@@ -99,7 +101,7 @@ public final class WatchedManagers implements TopologySource {
                 .anyMatch(id -> topology.shardOf(id) != null
                         && topology.node(id) instanceof Node node
                         && node.host().equals(address.host())
-                        && (tls ? node.tlsPort() : node.port()) == address.port());
+                        && port(node) == address.port());
     }
 
     @Override
@@ -124,6 +126,8 @@ public final class WatchedManagers implements TopologySource {
         }
         try {
             known = TopologyFormat.decode(value.value());
+            known.nodes()
+                    .forEach(node -> NodeAddress.of(node.host(), port(node)).markManaged());
             Placement now = placement(known);
             if (!now.equals(placement) && !now.shards().isEmpty()) {
                 LOG.info("The topology has changed: {}", Plural.of(now.shards().size(), "shard"));
@@ -176,8 +180,12 @@ public final class WatchedManagers implements TopologySource {
         return primary;
     }
 
+    private int port(Node node) {
+        return tls || hasKey && node.port() == 0 ? node.tlsPort() : node.port();
+    }
+
     private @Nullable NodeAddress address(@Nullable Node node) {
-        int port = node == null ? 0 : tls ? node.tlsPort() : node.port();
+        int port = node == null ? 0 : port(node);
         if (node == null || port == 0) {
             return null;
         }

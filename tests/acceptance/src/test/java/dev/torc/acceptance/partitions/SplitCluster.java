@@ -25,6 +25,7 @@ final class SplitCluster {
     static final List<String> MANAGERS = numbered("manager", 3);
     static final List<String> NODES = numbered("node", 3 * SHARDS);
 
+    private static final String PASSWORD = "of-the-split-cluster";
     private static final int ZONES = 3;
     private static final String PROXY_ZONE = "zone1";
     private static final int SESSION_MS = 10_000;
@@ -41,36 +42,40 @@ final class SplitCluster {
         all.add(PROXY);
         hosts = new Hosts(home, APPLICATION, all);
         managers = MANAGERS.stream().map(hosts::endpoint).collect(Collectors.joining(","));
+        Path passwordFile = Files.writeString(home.resolve("cluster-password"), PASSWORD);
         String ensemble = MANAGERS.stream()
                 .map(manager -> hosts.endpoint(manager) + ":" + (Hosts.PORT + 1) + ":" + (Hosts.PORT + 2))
                 .collect(Collectors.joining(","));
         for (String manager : MANAGERS) {
             start(
                     manager,
-                    "manager --id %d --managers %s --dir . --shards %d --replicas 2",
+                    "manager --id %d --managers %s --dir . --shards %d --replicas 2 --password-file %s",
                     MANAGERS.indexOf(manager) + 1,
                     ensemble,
-                    SHARDS);
+                    SHARDS,
+                    passwordFile);
         }
         for (String node : NODES) {
             start(
                     node,
                     "server --port %d --bind 0.0.0.0 --protected-mode no --admin-port 0 --dir . --appendonly yes"
                             + " --maxmemory 100mb --event-loops 1 --cluster-managers %s --cluster-announce-ip %s"
-                            + " --zone zone%d",
+                            + " --zone zone%d --cluster-password %s",
                     Hosts.PORT,
                     managers,
                     hosts.address(node),
-                    NODES.indexOf(node) % ZONES);
+                    NODES.indexOf(node) % ZONES,
+                    PASSWORD);
         }
         awaitWhole(_ -> true);
         start(
                 PROXY,
                 "proxy --port %d --bind 0.0.0.0 --protected-mode no --threads 1 --hot-keys 20"
-                        + " --cluster-managers %s --zone %s",
+                        + " --cluster-managers %s --zone %s --cluster-password-file %s",
                 Hosts.PORT,
                 managers,
-                PROXY_ZONE);
+                PROXY_ZONE,
+                passwordFile);
         hosts.await("the proxy serves", () -> Observer.isDone(Observer.expect(hosts, PROXY, "DBSIZE")));
     }
 
@@ -84,7 +89,7 @@ final class SplitCluster {
 
     /** Returns a new observer, because an old one's connections have been through the faults. */
     private ClusterObserver observe() throws IOException {
-        return new ClusterObserver(new CoordinationSettings(managers, "torc", null, null, SESSION_MS), null);
+        return new ClusterObserver(new CoordinationSettings(managers, "torc", PASSWORD, null, SESSION_MS), null);
     }
 
     /** Waits until every replica is in sync, and a further condition holds. */

@@ -2,6 +2,7 @@ package dev.torc.acceptance.partitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.coordination.ClusterSecret;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -11,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 
 /** A sequence of faults and operator actions on three machines, in a {@link Sandbox}. The seed picks the machines. */
@@ -25,6 +28,7 @@ final class UpOperationsRun {
         ADOPT,
         GROW,
         UPGRADE_STOPPED,
+        UPGRADE_WITH_TLS,
         UPGRADE,
         STOP,
         STOP_ALL,
@@ -40,6 +44,7 @@ final class UpOperationsRun {
         TUTORIAL,
         ROTATE,
         RECONFIGURE,
+        RESIZE,
         /** Leaves a fourth machine running, so no other action can follow. */
         WIPE_PEERS;
 
@@ -55,15 +60,20 @@ final class UpOperationsRun {
     private final UpMachines machines;
     private final Hosts hosts;
     private final List<String> peers;
+    /** What no packet between the machines may contain. */
+    private final Set<String> secrets = new HashSet<>();
+
+    private Capture capture;
     private String secret = UUID.randomUUID().toString();
 
-    private UpOperationsRun(Path home, long seed) throws IOException {
+    private UpOperationsRun(Path home, long seed) throws IOException, InterruptedException {
         this.home = home;
         random = new Random(seed);
         operator = new UpOperator(home, new Random(seed));
         machines = operator.machines;
         hosts = operator.hosts;
         peers = operator.peers;
+        capture = new Capture(home, hosts);
     }
 
     public static void main(String[] arguments) {
@@ -85,6 +95,10 @@ final class UpOperationsRun {
                 case GROW -> grow(one, two);
                 case UPGRADE_STOPPED -> upgradeStopped(one, two);
                 case UPGRADE -> upgrade();
+                case UPGRADE_WITH_TLS -> {
+                    upgradeWithTls(one);
+                    return "";
+                }
                 case STOP -> stop(one, two);
                 case STOP_ALL -> stopAll();
                 case RESTART_NODES -> restartNodes(one);
@@ -100,12 +114,32 @@ final class UpOperationsRun {
                 case TUTORIAL -> tutorial(one);
                 case ROTATE -> rotate(one);
                 case RECONFIGURE -> reconfigure(one);
+                case RESIZE -> resize(one);
             }
             operator.settle(peers.getFirst());
             operator.write(peers.getLast());
+            noteSecrets(peers.getLast());
         }
+        secrets.add("@STARTTLS");
+        assertThat(capture.find(secrets)).containsExactly("@STARTTLS");
         assertMetrics(peers.getLast());
         return "";
+    }
+
+    private void noteSecrets(String host) throws IOException {
+        String cluster = operator.password(host, "run/manager-password");
+        secrets.addAll(List.of(secret, cluster, String.valueOf(ClusterSecret.of(cluster, "torc"))));
+        secrets.addAll(List.of(operator.password(host, "password"), operator.password(host, "admin-password")));
+        secrets.addAll(List.of("latest", operator.data.get("latest"), "torc-up 1", "/torc/torc"));
+    }
+
+    /** Only an upgrade may send anything in clear, which also shows that a capture would notice. */
+    private void endUpgrade() throws Exception {
+        for (String host : peers) {
+            machines.awaitLine(host, "links between them now require TLS");
+        }
+        assertThat(capture.find(List.of("latest"))).isNotEmpty();
+        capture = new Capture(home, hosts);
     }
 
     private void leaveDump(String host) throws Exception {
@@ -165,6 +199,7 @@ final class UpOperationsRun {
 
         operator.stop(peers);
         start(peers);
+        endUpgrade();
     }
 
     private void upgrade() throws Exception {
@@ -177,6 +212,40 @@ final class UpOperationsRun {
             operator.stop(List.of(host));
             operator.start(host);
         }
+        endUpgrade();
+    }
+
+    /** Afterwards, a certificate that no CA of the machines has signed is enough. */
+    private void upgradeWithTls(String one) throws Exception {
+        String make = "openssl req -x509 -newkey rsa:2048 -nodes -keyout /etc/torc/%1$s.key -out /etc/torc/%1$s.crt"
+                + " -subj /CN=torc -addext subjectAltName=DNS:a.example,DNS:b.example,DNS:c.example";
+        machines.run(
+                one, make.formatted("old") + " && " + make.formatted("new") + " -addext extendedKeyUsage=serverAuth");
+        String tls = " --tls-cert /etc/torc/%1$s.crt --tls-key /etc/torc/%1$s.key";
+        String withCa = tls.formatted("old") + " --tls-ca /etc/torc/old.crt";
+        String cli =
+                "cat /etc/torc/*.crt > /etc/torc/cas; REDISCLI_AUTH=$(cat /var/lib/torc/password) redis-cli --tls --cacert /etc/torc/cas ";
+        for (String host : peers) {
+            machines.start(host, "release/torc" + operator.up(host) + withCa);
+        }
+        int count = 0;
+        for (String options : List.of(withCa, tls.formatted("new"))) {
+            for (String host : peers) {
+                operator.awaitStatus(peers, null, UpOperator::isOk);
+                machines.awaitLine(host, "Ready at rediss://");
+                assertThat(machines.run(host, cli + "INCR count")).isEqualTo(++count + "\n");
+                operator.stop(List.of(host));
+                machines.start(host, "torc" + operator.up(host) + options);
+            }
+            for (String host : peers) {
+                hosts.await(
+                        host + " requires TLS",
+                        () -> operator.password(host, "peer-tls").equals("require"));
+            }
+        }
+        operator.awaitStatus(peers, null, UpOperator::isOk);
+        assertThat(machines.run(one, cli + "GET count && torc backup --to backups"))
+                .startsWith(count + "\n");
     }
 
     private void assertServedButNotOk(List<String> running) throws Exception {
@@ -416,6 +485,12 @@ final class UpOperationsRun {
         String policy = List.of("noeviction", "allkeys-lru", "volatile-ttl").get(random.nextInt(3));
         machines.run(one, "torc cluster config set maxmemory-policy " + policy);
         operator.settings.put("maxmemory-policy", policy);
+    }
+
+    private void resize(String one) throws Exception {
+        machines.run(one, "torc cluster resize --shards 2 --replicas 0 --yes");
+        operator.write(one);
+        machines.run(one, "torc cluster resize --shards 1 --replicas 2 --yes");
     }
 
     private String metrics(String host) throws IOException {

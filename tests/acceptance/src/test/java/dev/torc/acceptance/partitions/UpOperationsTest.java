@@ -35,7 +35,13 @@ class UpOperationsTest {
     @Test
     void theAdviceLeadsBackFromEveryLoss() throws Exception {
         List<Action> actions = new ArrayList<>(Effort.of(
-                List.of(Action.TUTORIAL, Action.ISOLATE, Action.RECONFIGURE, Action.WIPE_TWO, Action.REPLACE_TWO),
+                List.of(
+                        Action.TUTORIAL,
+                        Action.ISOLATE,
+                        Action.RESIZE,
+                        Action.RECONFIGURE,
+                        Action.WIPE_TWO,
+                        Action.REPLACE_TWO),
                 Stream.of(Action.values())
                         .filter(action -> !action.isFirst() && action != Action.WIPE_PEERS)
                         .toList()));
@@ -53,6 +59,14 @@ class UpOperationsTest {
         Build.assumeHistory();
         link("release", Path.of(Build.SIXTH.command(List.of()).command().getFirst()));
         run(List.of(Action.UPGRADE, Action.RECONFIGURE, Action.REPLACE_TWO));
+    }
+
+    @Nightly
+    @Test
+    void aReleasedClusterWithTlsIsUpgradedAndGivesUpItsCa() throws Exception {
+        Build.assumeHistory();
+        link("release", Path.of(Build.SIXTH.command(List.of()).command().getFirst()));
+        run(List.of(Action.UPGRADE_WITH_TLS));
     }
 
     @Nightly
@@ -76,6 +90,7 @@ class UpOperationsTest {
     private void run(List<Action> actions) throws Exception {
         Sandbox.require();
         Programs.require("redis-server", "redis-server");
+        Programs.require("tcpdump", "tcpdump");
         link("torc", Project.ROOT.resolve("torc"));
         Files.write(
                 home.resolve(UpOperationsRun.SCRIPT),

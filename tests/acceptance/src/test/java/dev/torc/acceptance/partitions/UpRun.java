@@ -153,7 +153,7 @@ final class UpRun {
         machines.run(
                 "a",
                 "cd /etc/torc && mv other secret && openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -subj /CN=torc -addext subjectAltName="
-                        + names + " && echo --tls-cert $PWD/cert --tls-key $PWD/key --tls-ca $PWD/cert >> up.options");
+                        + names + " && echo --tls-cert $PWD/cert --tls-key $PWD/key >> up.options");
         for (String host : alive) {
             machines.start(host, "torc up");
         }
@@ -172,10 +172,14 @@ final class UpRun {
         machines.run(
                 host,
                 "cd /etc/torc && openssl req -x509 -newkey rsa:2048 -nodes -keyout key2 -out cert2 -subj /CN=other -addext subjectAltName=IP:"
-                        + hosts.address(host) + " && cat cert cert2 > cas");
-        machines.start(host, "torc up --tls-cert /etc/torc/cert2 --tls-key /etc/torc/key2 --tls-ca /etc/torc/cas");
+                        + hosts.address(host));
+        machines.start(host, "torc up --tls-cert /etc/torc/cert2 --tls-key /etc/torc/key2");
         awaitReady();
-        assertThat(machines.run(host, "torc cluster status || true")).contains("Keeping the previous TLS files");
+        assertThat(
+                        machines.run(
+                                host,
+                                "REDISCLI_AUTH=$(cat /var/lib/torc/password) redis-cli --tls --cacert /etc/torc/cert2 MGET a b"))
+                .isEqualTo("1\n2\n");
     }
 
     // ---- checks

@@ -6,6 +6,7 @@ import dev.torc.transport.AbstractLoop;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.thread.Joining;
@@ -363,13 +364,15 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     }
 
     @Override
-    public void connect(InetSocketAddress address, boolean tls, HandlerFactory factory) {
-        HandlerFactory outermost = tls ? tls().connecting(address, factory) : factory;
+    public void connect(InetSocketAddress address, boolean tls, PeerTls peers, HandlerFactory factory) {
+        HandlerFactory outermost = peers.requestTo(address, tls) instanceof PeerTls.Request request
+                ? tls().requesting(request, factory)
+                : tls ? tls().connecting(address, factory) : factory;
         open(SocketInfo.to(address, OutgoingSocket.open(libc, address), tls), outermost);
     }
 
     private void open(SocketInfo accepted) {
-        open(accepted, accepted.tls() ? tls().accepting(handlers) : handlers);
+        open(accepted, accepted.tls() || transport.tls().admitsPeers(accepted) ? tls().accepting(handlers) : handlers);
     }
 
     private TlsLoop tls() {

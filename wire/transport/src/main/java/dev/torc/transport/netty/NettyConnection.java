@@ -5,6 +5,7 @@ import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.SocketInfo;
+import dev.torc.transport.tls.TlsBusyHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -103,7 +104,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         ConnectionHandler opened = null;
         if (!loop.isDraining()) {
             try {
-                opened = loop.handlers(socket.tls()).open(this);
+                opened = loop.handlers(socket).open(this);
             } catch (Throwable e) {
                 LOG.error("Connection from {} closed: it could not be set up", remoteAddress(), e);
             }
@@ -130,7 +131,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
                 && !unread
                 && handler != null
                 && channel.config().isAutoRead()) {
-            if (socket.tls() && loop.attended() instanceof BusyInput attended) {
+            if (TlsBusyHandler.isEncrypted(handler) && loop.attended() instanceof BusyInput attended) {
                 answer(attended, handler, Unpooled.EMPTY_BUFFER);
             }
             ((IoHandle) channel.unsafe()).handle(BusyInput.REGISTRATION, input);

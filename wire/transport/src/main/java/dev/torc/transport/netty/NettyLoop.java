@@ -4,6 +4,7 @@ import dev.torc.transport.AbstractLoop;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.tls.TlsLoop;
@@ -117,8 +118,8 @@ final class NettyLoop extends AbstractLoop {
         return tlsLoop;
     }
 
-    HandlerFactory handlers(boolean tls) {
-        return tls ? tls().accepting(handlers) : handlers;
+    HandlerFactory handlers(SocketInfo accepted) {
+        return accepted.tls() || transport.tls().admitsPeers(accepted) ? tls().accepting(handlers) : handlers;
     }
 
     boolean isDraining() {
@@ -204,8 +205,10 @@ final class NettyLoop extends AbstractLoop {
     }
 
     @Override
-    public void connect(InetSocketAddress address, boolean tls, HandlerFactory factory) {
-        HandlerFactory outermost = tls ? tls().connecting(address, factory) : factory;
+    public void connect(InetSocketAddress address, boolean tls, PeerTls peers, HandlerFactory factory) {
+        HandlerFactory outermost = peers.requestTo(address, tls) instanceof PeerTls.Request request
+                ? tls().requesting(request, factory)
+                : tls ? tls().connecting(address, factory) : factory;
         Channel channel = transport.sockets().client();
         transport.configure(channel.config());
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);

@@ -3,6 +3,7 @@ package dev.torc.transport.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -15,20 +16,24 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class HostNameCheck extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager authorities;
 
-    HostNameCheck(X509ExtendedTrustManager authorities) {
+    /** Certificates that are trusted themselves. A server with one of them needs no name to be told from others. */
+    private final List<X509Certificate> pinned;
+
+    HostNameCheck(X509ExtendedTrustManager authorities, List<X509Certificate> pinned) {
+        this.pinned = pinned;
         this.authorities = authorities;
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
         SSLSocket encrypted = (SSLSocket) socket;
-        encrypted.setSSLParameters(withCheck(encrypted.getSSLParameters()));
+        encrypted.setSSLParameters(withCheck(encrypted.getSSLParameters(), chain));
         authorities.checkServerTrusted(chain, type, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        engine.setSSLParameters(withCheck(engine.getSSLParameters()));
+        engine.setSSLParameters(withCheck(engine.getSSLParameters(), chain));
         authorities.checkServerTrusted(chain, type, engine);
     }
 
@@ -37,8 +42,10 @@ final class HostNameCheck extends X509ExtendedTrustManager {
         throw new CertificateException("the host's name is unknown");
     }
 
-    private static SSLParameters withCheck(SSLParameters parameters) {
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    private SSLParameters withCheck(SSLParameters parameters, X509Certificate[] chain) {
+        if (!pinned.contains(chain[0])) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
         return parameters;
     }
 

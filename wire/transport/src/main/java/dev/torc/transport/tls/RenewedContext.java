@@ -7,7 +7,9 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
@@ -23,30 +25,34 @@ import javax.net.ssl.TrustManager;
  * Gives a {@link ReloadingTls} context the JDK's form, so that callers and libraries may keep it or its socket factory.
  * The whole context is replaced, not only its keys: a resumed session would go on with the old certificates.
  *
- * <p>Each engine and socket follows the policy of the moment in which it is made.
+ * <p>Each engine and socket follows the policy, and lists the ALPN protocols, of the moment in which it is made.
  */
 final class RenewedContext extends SSLContext {
-    RenewedContext(Supplier<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+    RenewedContext(Supplier<SSLContext> renewed, Supplier<TlsPolicy> policy, Supplier<List<String>> protocols) {
         super(
-                new Engines(renewed, policy),
+                new Engines(renewed, parameters -> adjust(parameters, policy.get(), protocols.get())),
                 renewed.get().getProvider(),
                 renewed.get().getProtocol());
     }
 
+    private static SSLParameters adjust(SSLParameters parameters, TlsPolicy policy, List<String> protocols) {
+        parameters.setApplicationProtocols(protocols.toArray(String[]::new));
+        return policy.equals(TlsPolicy.DEFAULT)
+                ? parameters
+                : TlsRules.of(policy).restrict(parameters);
+    }
+
     private static final class Engines extends SSLContextSpi {
         private final Supplier<SSLContext> renewed;
-        private final Supplier<TlsPolicy> policy;
+        private final UnaryOperator<SSLParameters> policy;
 
-        Engines(Supplier<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+        Engines(Supplier<SSLContext> renewed, UnaryOperator<SSLParameters> policy) {
             this.renewed = renewed;
             this.policy = policy;
         }
 
         private SSLEngine restricted(SSLEngine engine) {
-            TlsPolicy now = policy.get();
-            if (!now.equals(TlsPolicy.DEFAULT)) {
-                engine.setSSLParameters(TlsRules.of(now).restrict(engine.getSSLParameters()));
-            }
+            engine.setSSLParameters(policy.apply(engine.getSSLParameters()));
             return engine;
         }
 
@@ -99,9 +105,9 @@ final class RenewedContext extends SSLContext {
 
     private static final class Sockets extends SSLSocketFactory {
         private final Supplier<SSLContext> renewed;
-        private final Supplier<TlsPolicy> policy;
+        private final UnaryOperator<SSLParameters> policy;
 
-        Sockets(Supplier<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+        Sockets(Supplier<SSLContext> renewed, UnaryOperator<SSLParameters> policy) {
             this.renewed = renewed;
             this.policy = policy;
         }
@@ -111,15 +117,12 @@ final class RenewedContext extends SSLContext {
         }
 
         private Socket restricted(Socket socket) throws IOException {
-            TlsPolicy now = policy.get();
-            if (!now.equals(TlsPolicy.DEFAULT)) {
-                SSLSocket encrypted = (SSLSocket) socket;
-                try {
-                    encrypted.setSSLParameters(TlsRules.of(now).restrict(encrypted.getSSLParameters()));
-                } catch (IllegalArgumentException e) { // a value that CONFIG SET is about to take back
-                    socket.close();
-                    throw new IOException(e.getMessage(), e);
-                }
+            SSLSocket encrypted = (SSLSocket) socket;
+            try {
+                encrypted.setSSLParameters(policy.apply(encrypted.getSSLParameters()));
+            } catch (IllegalArgumentException e) { // a value that CONFIG SET is about to take back
+                socket.close();
+                throw new IOException(e.getMessage(), e);
             }
             return socket;
         }

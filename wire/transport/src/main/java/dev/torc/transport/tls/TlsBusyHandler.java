@@ -18,6 +18,11 @@ public final class TlsBusyHandler implements BusyHandler {
         this.plain = plain;
     }
 
+    /** Whether a connection uses TLS, which a peer also does on a plain port. */
+    public static boolean isEncrypted(ConnectionHandler handler) {
+        return handler instanceof TlsConnection;
+    }
+
     public boolean wraps(BusyHandler other) {
         return plain.equals(other);
     }
@@ -25,6 +30,13 @@ public final class TlsBusyHandler implements BusyHandler {
     @Override
     public int answer(ConnectionHandler handler, long address, int length) {
         response.clear();
+        if (handler instanceof PeerGate gate) {
+            if (!gate.startsTls(address, length)) {
+                return answer(gate.inner(), address, length);
+            }
+            int _ = answer(gate.inner(), address, 0); // sends the reply
+            return length;
+        }
         if (handler instanceof TlsConnection tls) {
             return tls.socket().outgoing() ? 0 : tls.attend(plain, address, length, scratch, response);
         }

@@ -14,15 +14,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Opens TLS connections to other servers. As in Redis, a server's certificate must be signed by an authority of
- * {@code tls-ca-cert-file} or {@code tls-ca-cert-dir}, but may have any name. If the settings name neither, it must be
- * signed by one of the JVM's authorities and name the host. Servers are shown this process's certificate.
+ * {@code tls-ca-cert-file} or {@code tls-ca-cert-dir}, but may have any name unless the settings check names. If the
+ * settings name neither, it must be signed by one of the JVM's authorities and name the host. Servers are shown this
+ * process's certificate.
  */
 public final class TlsClient {
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
@@ -54,14 +56,15 @@ public final class TlsClient {
      */
     public static SSLContext context(TlsConfig settings, Supplier<TlsPolicy> policy) throws IOException {
         check(policy.get());
-        return new RenewedContext(reloading(settings)::get, policy);
+        ReloadingTls<KeyMaterial> files = reloading(settings);
+        return new RenewedContext(() -> files.get().context(), policy, List::of);
     }
 
-    static ReloadingTls<SSLContext> reloading(TlsConfig settings) throws IOException {
+    static ReloadingTls<KeyMaterial> reloading(TlsConfig settings) throws IOException {
         return reloading(settings, System::nanoTime);
     }
 
-    static ReloadingTls<SSLContext> reloading(TlsConfig settings, LongSupplier clockNanos) throws IOException {
+    static ReloadingTls<KeyMaterial> reloading(TlsConfig settings, LongSupplier clockNanos) throws IOException {
         AtomicBoolean hadClientAuth = new AtomicBoolean();
         return new ReloadingTls<>(ReloadingTls.paths(settings), () -> read(settings, hadClientAuth), clockNanos);
     }
@@ -77,17 +80,23 @@ public final class TlsClient {
         }
     }
 
+    /** Whether a handshake has failed because the server's certificate does not name the host. */
+    public static boolean isWrongName(IOException failure) {
+        return failure instanceof SSLException
+                && String.valueOf(failure.getMessage()).matches("(?s).*No (subject alternative|name matching).*");
+    }
+
     /** Returns a context that trusts the authorities of one PEM file, and shows no certificate. */
     public static SSLContext trusting(Path authorities) throws IOException {
         return context(TlsConfig.ofKeys(Path.of("")).withClients(TlsConfig.ClientCertificates.NO, authorities));
     }
 
     /** @param hadClientAuth whether an earlier certificate could identify a client, which a renewal must not lose */
-    private static SSLContext read(TlsConfig settings, AtomicBoolean hadClientAuth) throws IOException {
+    private static KeyMaterial read(TlsConfig settings, AtomicBoolean hadClientAuth) throws IOException {
         boolean named = !settings.certificate().toString().isEmpty();
         char[] password = new char[0];
         try {
-            TrustManager[] trust = trust(settings);
+            X509ExtendedTrustManager trust = trust(settings);
             KeyStore own = empty();
             if (named) {
                 List<X509Certificate> chain = PemFiles.chain(settings);
@@ -104,19 +113,17 @@ public final class TlsClient {
             }
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, password);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust, null);
-            return context;
+            return KeyMaterial.of((X509ExtendedKeyManager) keys.getKeyManagers()[0], trust);
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS: " + e.getMessage(), e);
         }
     }
 
-    private static TrustManager[] trust(TlsConfig settings) throws GeneralSecurityException, IOException {
+    private static X509ExtendedTrustManager trust(TlsConfig settings) throws GeneralSecurityException, IOException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         if (settings.caFile() == null && settings.caFolder() == null) {
             trust.init((KeyStore) null);
-            return new TrustManager[] {new HostNameCheck((X509ExtendedTrustManager) trust.getTrustManagers()[0])};
+            return new HostNameCheck((X509ExtendedTrustManager) trust.getTrustManagers()[0], List.of());
         }
         List<X509Certificate> authorities = PemFiles.authorities(settings);
         if (authorities.isEmpty()) {
@@ -127,7 +134,8 @@ public final class TlsClient {
             trusted.setCertificateEntry("ca" + i, authorities.get(i));
         }
         trust.init(trusted);
-        return trust.getTrustManagers();
+        X509ExtendedTrustManager signed = (X509ExtendedTrustManager) trust.getTrustManagers()[0];
+        return settings.checksName() ? new HostNameCheck(signed, authorities) : signed;
     }
 
     private static KeyStore empty() throws GeneralSecurityException, IOException {

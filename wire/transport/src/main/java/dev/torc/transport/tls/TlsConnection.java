@@ -39,6 +39,10 @@ final class TlsConnection implements ConnectionHandler, Connection {
     private final Connection raw;
     private final RecordCodec codec;
     private final Scratch scratch;
+
+    /** Whether the link uses a {@link dev.torc.transport.PeerKey}, whose certificate names no user. */
+    private final boolean isPeer;
+
     private final Backlog undecrypted = new Backlog();
     private final Backlog unread = new Backlog();
     private final Backlog unsent = new Backlog();
@@ -59,7 +63,8 @@ final class TlsConnection implements ConnectionHandler, Connection {
     /** Whether nothing may follow the records that are already encrypted. */
     private boolean hasOutputEnded;
 
-    TlsConnection(TlsLoop loop, Connection raw, RecordCodec codec) {
+    TlsConnection(TlsLoop loop, Connection raw, RecordCodec codec, boolean isPeer) {
+        this.isPeer = isPeer;
         this.loop = loop;
         this.raw = raw;
         this.codec = codec;
@@ -69,13 +74,27 @@ final class TlsConnection implements ConnectionHandler, Connection {
     void open(ConnectionHandler opened) {
         handler = opened;
         handshake = new Handshake(loop, this);
-        if (socket().outgoing()) {
-            try {
-                codec.greet(scratch, unsent);
-            } catch (SSLException e) {
-                fail(e, scratch);
-            }
+    }
+
+    /** Begins a client's handshake. */
+    void greet() {
+        try {
+            codec.greet(scratch, unsent);
+        } catch (SSLException e) {
+            fail(e, scratch);
         }
+    }
+
+    /** Sends bytes in clear, before the handshake. */
+    void precede(byte[] bytes) {
+        unsent.add(bytes, bytes.length);
+    }
+
+    /** Gives up TLS before the handshake, and returns the handler, which then serves the socket itself. */
+    ConnectionHandler bypass() {
+        Objects.requireNonNull(handshake).end();
+        codec.free();
+        return handler;
     }
 
     // ---- input
@@ -171,7 +190,7 @@ final class TlsConnection implements ConnectionHandler, Connection {
         if (handshake != null && codec.isEstablished()) {
             handshake.end();
             handshake = null;
-            if (codec.clientCertificate() instanceof X509Certificate certificate) {
+            if (!isPeer && codec.clientCertificate() instanceof X509Certificate certificate) {
                 handler.identified(certificate);
             }
         }
@@ -333,7 +352,9 @@ final class TlsConnection implements ConnectionHandler, Connection {
         unread.clear();
         unsent.clear();
         codec.free();
-        loop.released(this);
+        if (!isPeer) {
+            loop.released(this);
+        }
     }
 
     // ---- while a long turn holds up the loop
@@ -382,7 +403,7 @@ final class TlsConnection implements ConnectionHandler, Connection {
 
     @Override
     public boolean isNearTransportLimit() {
-        return loop.isNearLimit();
+        return !isPeer && loop.isNearLimit();
     }
 
     @Override

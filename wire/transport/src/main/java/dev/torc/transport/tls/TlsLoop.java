@@ -4,7 +4,10 @@ import dev.torc.transport.AbstractLoop;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
+import dev.torc.transport.PeerKey;
+import dev.torc.transport.PeerTls;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * What the TLS connections of one event loop share. Only that loop's thread uses it, or the one that attends for it.
  */
 public final class TlsLoop {
+    private static final byte[] GRANTED = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
+
     private final TlsService service;
     private final ObjLongConsumer<Runnable> timer;
     private final LongSupplier turns;
@@ -37,7 +42,28 @@ public final class TlsLoop {
 
     /** Returns a factory for accepted connections whose handlers see plaintext. */
     public HandlerFactory accepting(HandlerFactory handlers) {
-        return raw -> service.admit(raw.socket()) instanceof RecordCodec codec ? open(raw, codec, handlers) : null;
+        return raw -> {
+            ConnectionHandler handler = raw.isTls() ? acceptClient(raw, handlers) : handlers.open(raw);
+            return handler != null && service.admitsPeers(raw.socket())
+                    ? new PeerGate(this, raw, handlers, handler)
+                    : handler;
+        };
+    }
+
+    private @Nullable TlsConnection acceptClient(Connection raw, HandlerFactory handlers) {
+        return service.admit(raw.socket()) instanceof RecordCodec codec ? open(raw, codec, false, handlers) : null;
+    }
+
+    @Nullable TlsConnection acceptPeer(Connection raw, PeerKey key, HandlerFactory handlers) {
+        TlsConnection connection = open(raw, service.peerCodecs().create(key, false), true, handlers);
+        if (connection != null) {
+            connection.precede(GRANTED);
+        }
+        return connection;
+    }
+
+    PeerTls peers() {
+        return service.peers();
     }
 
     /**
@@ -47,11 +73,25 @@ public final class TlsLoop {
      */
     public HandlerFactory connecting(InetSocketAddress server, HandlerFactory handlers) {
         RecordCodec codec = service.codecFor(server);
-        return raw -> open(raw, codec, handlers);
+        return raw -> {
+            TlsConnection connection = open(raw, codec, false, handlers);
+            if (connection != null) {
+                connection.greet();
+            }
+            return connection;
+        };
     }
 
-    private @Nullable ConnectionHandler open(Connection raw, RecordCodec codec, HandlerFactory handlers) {
-        TlsConnection connection = new TlsConnection(this, raw, codec);
+    /** Returns a factory for one connection to a peer. */
+    public HandlerFactory requesting(PeerTls.Request request, HandlerFactory handlers) {
+        return raw ->
+                open(raw, service.peerCodecs().create(request.key(), true), true, handlers) instanceof TlsConnection tls
+                        ? new Negotiation(raw, tls, scratch(), request)
+                        : null;
+    }
+
+    private @Nullable TlsConnection open(Connection raw, RecordCodec codec, boolean isPeer, HandlerFactory handlers) {
+        TlsConnection connection = new TlsConnection(this, raw, codec, isPeer);
         ConnectionHandler handler = null;
         try {
             handler = handlers.open(connection);

@@ -2,11 +2,13 @@ package dev.torc.transport.tls;
 
 import dev.torc.heap.SharedHeap;
 import dev.torc.transport.Endpoint;
+import dev.torc.transport.PeerTls;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,7 +36,9 @@ public final class TlsService implements TlsOptions {
     private volatile @Nullable ReloadingTls<TlsContext> incoming;
     private final Map<Integer, ReloadingTls<TlsContext>> byPort = new ConcurrentHashMap<>();
     private volatile @Nullable SSLContext outgoing;
-    private volatile @Nullable ReloadingTls<SSLContext> outgoingFiles;
+    private volatile @Nullable ReloadingTls<KeyMaterial> outgoingFiles;
+    private volatile PeerTls peers = PeerTls.NONE;
+    private volatile PeerCodecs peerCodecs = new PeerCodecs(TlsConfig.Library.AUTO);
     private volatile boolean isRefusing;
     private @Nullable Thread watcher;
     private volatile boolean isClosed;
@@ -72,10 +76,29 @@ public final class TlsService implements TlsOptions {
     @Override
     public void connectWith(TlsConfig settings) throws IOException {
         TlsClient.check(settings.policy());
-        ReloadingTls<SSLContext> files = TlsClient.reloading(settings);
-        outgoing = new RenewedContext(files::current, settings::policy);
+        ReloadingTls<KeyMaterial> files = TlsClient.reloading(settings);
+        outgoing = new RenewedContext(() -> files.current().context(), settings::policy, List::of);
         outgoingFiles = files;
         watchFiles();
+    }
+
+    @Override
+    public void admitPeers(PeerTls accepted, TlsConfig.Library library) {
+        peerCodecs = new PeerCodecs(library);
+        peers = accepted;
+    }
+
+    /** Whether a client may turn out to be a peer. */
+    public boolean admitsPeers(SocketInfo socket) {
+        return !socket.unix() && peers.hasKey();
+    }
+
+    PeerTls peers() {
+        return peers;
+    }
+
+    PeerCodecs peerCodecs() {
+        return peerCodecs;
     }
 
     /** Reloads changed certificates on a thread of its own, because a slow disk must not stall an event loop. */

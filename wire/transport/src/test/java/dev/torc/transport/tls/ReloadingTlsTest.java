@@ -9,7 +9,6 @@ import dev.torc.transport.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,8 +72,8 @@ class ReloadingTlsTest {
 
     @Test
     void linksRefuseARenewalThatLosesClientAuthentication() throws IOException {
-        ReloadingTls<SSLContext> links = TlsClient.reloading(secret.settings(), () -> nowNanos);
-        SSLContext before = links.get();
+        ReloadingTls<KeyMaterial> links = TlsClient.reloading(secret.settings(), () -> nowNanos);
+        KeyMaterial before = links.get();
 
         secret.update("server only", "ca");
         assertThat(later()).isNotSameAs(first);

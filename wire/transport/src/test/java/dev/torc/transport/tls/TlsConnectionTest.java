@@ -311,7 +311,7 @@ class TlsConnectionTest {
         ReferenceCountedOpenSslEngine engine =
                 (ReferenceCountedOpenSslEngine) context.newEngine(ByteBufAllocator.DEFAULT);
 
-        TlsConnection connection = new TlsConnection(loop, greeted(), new BoringSslCodec(engine));
+        TlsConnection connection = new TlsConnection(loop, greeted(), new BoringSslCodec(engine), false);
         connection.open(clients.removeLast().server); // any handler will do
         assertThat(engine.sslPointer()).isNotZero();
         connection.closed();

@@ -37,6 +37,7 @@ public final class Client {
     private boolean authenticated;
     private boolean member;
     private boolean proxied;
+    private boolean hasAdminPassword;
     private @Nullable HostedClient hosted;
     private boolean noEvict;
     private boolean noTouch;
@@ -159,6 +160,16 @@ public final class Client {
     public void user(String to) {
         user = to;
         member = false;
+        hasAdminPassword = false;
+    }
+
+    /** Whether the client has logged in with a password of {@code admin-password-file}. */
+    public boolean hasAdminPassword() {
+        return hasAdminPassword;
+    }
+
+    public void hasAdminPassword(boolean to) {
+        hasAdminPassword = to;
     }
 
     /** Whether the client has logged in with its cluster's secret, as managers and nodes do. It may do everything. */

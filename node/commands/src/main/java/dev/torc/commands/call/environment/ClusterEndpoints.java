@@ -32,8 +32,7 @@ public final class ClusterEndpoints {
      * that.
      */
     public int port(ClusterView.Node node) {
-        int wanted = tls ? node.tlsPort() : node.port();
-        return wanted != 0 ? wanted : node.port() + node.tlsPort();
+        return node.portFor(tls);
     }
 
     /** Whether {@code type} is the preferred endpoint type. */

@@ -26,7 +26,12 @@ public final class ClusterView {
      * @param zone empty if none was given
      * @param failed whether nobody reaches it
      */
-    public record Node(String id, String host, String hostname, int port, int tlsPort, String zone, boolean failed) {}
+    public record Node(String id, String host, String hostname, int port, int tlsPort, String zone, boolean failed) {
+        /** Returns the port of the wanted kind, or the other one if the node has only that. */
+        public int portFor(boolean tls) {
+            return port == 0 || tls && tlsPort != 0 ? tlsPort : port;
+        }
+    }
 
     /** A range of slots, both ends included. */
     public record SlotRange(int first, int last) {

@@ -10,8 +10,8 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.protocol.text.Digests;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.text.Digests;
 import java.nio.charset.StandardCharsets;
 
 /** Attaches the commands about clusters, and runs the short ones. */

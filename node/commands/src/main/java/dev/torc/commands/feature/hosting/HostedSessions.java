@@ -9,9 +9,11 @@ import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.store.Keyspace;
 import java.util.Objects;
@@ -187,9 +189,23 @@ public final class HostedSessions {
     }
 
     /** Returns the check of {@link ApplicationCommands}. */
-    public AdmissionCheck applications() {
-        return checking(
-                (call, hosted, _) -> hosted.isApplication() ? ApplicationCommands.check(call) : Verdict.RUN_REPEATS);
+    public AdmissionCheck applications(Users users) {
+        return new AdmissionCheck() {
+            @Override
+            public boolean isOn() {
+                return isUsed || users.requiresAdminPassword();
+            }
+
+            @Override
+            public Verdict check(Call call, long hash, Context context) {
+                return users.isApplication(call.client()) ? ApplicationCommands.check(call) : Verdict.RUN_REPEATS;
+            }
+
+            @Override
+            public boolean appliesTo(CommandSpec spec) {
+                return spec.has(CommandFlag.ADMIN);
+            }
+        };
     }
 
     private interface Rule {

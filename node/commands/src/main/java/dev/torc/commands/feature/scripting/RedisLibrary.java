@@ -1,13 +1,13 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.spec.RedisVersion;
-import dev.torc.protocol.text.Digests;
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.Values;
+import dev.torc.text.Digests;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

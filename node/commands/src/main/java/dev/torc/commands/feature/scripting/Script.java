@@ -4,11 +4,11 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.heap.SharedHeap;
-import dev.torc.protocol.text.Digests;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.syntax.CodeSize;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
+import dev.torc.text.Digests;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
-import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.feature.server.info.Totals;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.Settings;
 import java.util.List;
@@ -14,10 +14,13 @@ final class ConfigCommand {
 
     static void get(Call call) {
         List<Settings.Pair> found = call.server().settings().get(call.texts(2));
-        if (call.client().hosted() instanceof HostedClient hosted) {
+        if (Users.of(call.server()).isApplication(call.client())) {
             found = found.stream()
-                    .filter(pair ->
-                            !hosted.isApplication() || !call.server().settings().isSensitive(pair.name()))
+                    .filter(pair -> !call.server().settings().isSensitive(pair.name()))
+                    .toList();
+        }
+        if (call.client().hosted() != null) {
+            found = found.stream()
                     .map(pair -> pair.name().equals("cluster-enabled") ? new Settings.Pair(pair.name(), "no") : pair)
                     .toList();
         }

@@ -2,13 +2,13 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
-import dev.torc.protocol.text.Digests;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.types.ValueType;
 import dev.torc.store.types.ValueVisitor;
+import dev.torc.text.Digests;
 import dev.torc.values.Kind;
 import dev.torc.values.stream.StreamId;
 import java.nio.ByteBuffer;

@@ -18,6 +18,7 @@ final class ProxiedUser {
         Client client = call.client();
         CommandSpec needed = call.server().commands().table().lookupFullName("acl|setuser");
         if (needed == null
+                || Users.of(call.server()).isApplication(client)
                 || new PermissionCheck(call.server(), unlogged -> "")
                                 .verdictOn(needed, call, AdmissionCheck.Context.QUESTION)
                         instanceof Verdict.Refuse) {

@@ -3,12 +3,15 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.HostedClient;
+import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.pubsub.Kind;
 import dev.torc.commands.feature.pubsub.Subscriptions;
-import dev.torc.protocol.text.Digests;
+import dev.torc.text.Digests;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +57,8 @@ public final class Users {
 
     /** Whether the default user may do everything, so that its clients need no further check. */
     private volatile boolean defaultIsFree;
+
+    private volatile Set<String> adminDigests = Set.of();
 
     private Users(ServerState server) {
         this.server = server;
@@ -127,7 +133,35 @@ public final class Users {
 
     /** Logs a client in if name and password are right. */
     public LogIn logIn(Client client, String name, byte[] password) {
-        return logIn(client, name, user -> gate.isOpen() && accepts(user, password));
+        boolean isAdmin = name.equals(User.DEFAULT)
+                && !adminDigests.isEmpty()
+                && adminDigests.contains(Digests.hex("SHA-256", password));
+        LogIn result =
+                logIn(client, name, user -> gate.isOpen() && (isAdmin ? user.isEnabled() : accepts(user, password)));
+        if (result == LogIn.DONE) {
+            client.hasAdminPassword(isAdmin);
+        }
+        return result;
+    }
+
+    /** Makes the default user's other passwords those of applications. Called before the server listens. */
+    public void requireAdminPassword(List<String> passwords) {
+        adminDigests = passwords.stream()
+                .map(password -> Digests.hex("SHA-256", password.getBytes(StandardCharsets.UTF_8)))
+                .collect(Collectors.toUnmodifiableSet());
+        server.featureSwitched();
+    }
+
+    public boolean requiresAdminPassword() {
+        return !adminDigests.isEmpty();
+    }
+
+    /** Whether a client is kept from administration, whatever its user's permissions. */
+    public boolean isApplication(Client client) {
+        if (client.hosted() instanceof HostedClient hosted) {
+            return hosted.isApplication();
+        }
+        return requiresAdminPassword() && client.user().equals(User.DEFAULT) && !client.hasAdminPassword();
     }
 
     /** Beside {@code direct-passwords}, the default user's own passwords are only for applications behind a proxy. */
@@ -195,7 +229,10 @@ public final class Users {
     public boolean mayRunOnAllKeys(Client client, String command) {
         User user = find(client.user());
         CommandSpec spec = table.lookupFullName(command);
-        return spec != null && (client.member() || user != null && user.mayRunOnAllKeys(spec));
+        if (spec == null || spec.has(CommandFlag.ADMIN) && isApplication(client)) {
+            return false;
+        }
+        return client.member() || user != null && user.mayRunOnAllKeys(spec);
     }
 
     /** Returns the user whose permissions limit a client, or null for a member of the cluster. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Tests a certificate with a mutual TLS handshake in memory, in which it plays both sides. That covers whatever a peer
  * would check: the key, dates, issuer, permitted uses and name.
  */
-public final class TrialHandshake {
+final class TrialHandshake {
     /** Holds the largest flight of messages that the JVM accepts. */
     private static final int BUFFER_BYTES = 128 << 10;
 
@@ -24,7 +24,7 @@ public final class TrialHandshake {
      *
      * @param host the name that the certificate must have, or null for any
      */
-    public static @Nullable String failure(TlsConfig files, @Nullable String host) {
+    static @Nullable String failure(TlsConfig files, @Nullable String host) {
         try {
             SSLContext context = TlsClient.context(files);
             SSLEngine server = context.createSSLEngine();

@@ -1,4 +1,4 @@
-package dev.torc.protocol.text;
+package dev.torc.text;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
