@@ -11,7 +11,7 @@ import dev.torc.text.TextFile;
 import dev.torc.topology.SharedSettings;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
-import dev.torc.transport.PeerTlsMode;
+import dev.torc.transport.peer.PeerTlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

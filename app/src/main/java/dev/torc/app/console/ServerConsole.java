@@ -11,7 +11,7 @@ import dev.torc.nodes.ServerAddress;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
-import dev.torc.transport.PeerTlsMode;
+import dev.torc.transport.peer.PeerTlsMode;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.util.HashSet;

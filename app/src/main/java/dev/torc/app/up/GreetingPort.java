@@ -3,7 +3,7 @@ package dev.torc.app.up;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.transport.ClientSockets;
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 import dev.torc.transport.tls.PeerContexts;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

@@ -5,7 +5,7 @@ import dev.torc.app.cluster.RunningTrials;
 import dev.torc.app.cluster.TryPlan;
 import dev.torc.app.process.AddressFile;
 import dev.torc.app.process.ArgumentFiles;
-import dev.torc.transport.PeerTlsMode;
+import dev.torc.transport.peer.PeerTlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.torc.app.up;
 import dev.torc.app.up.Callers.Caller;
 import dev.torc.app.up.GreetingPort.Answer;
 import dev.torc.text.TextFile;
-import dev.torc.transport.PeerTlsMode;
+import dev.torc.transport.peer.PeerTlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

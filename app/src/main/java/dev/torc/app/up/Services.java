@@ -12,7 +12,7 @@ import dev.torc.app.process.Supervisor;
 import dev.torc.app.up.Processes.Setup;
 import dev.torc.app.warmup.Priorities;
 import dev.torc.terminal.Problem;
-import dev.torc.transport.PeerTlsMode;
+import dev.torc.transport.peer.PeerTlsMode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.torc.coordination;
 
-import dev.torc.transport.PeerTls;
-import dev.torc.transport.PeerTlsMode;
+import dev.torc.transport.peer.PeerTls;
+import dev.torc.transport.peer.PeerTlsMode;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Supplier;

@@ -2,7 +2,7 @@ package dev.torc.coordination;
 
 import dev.torc.filelock.LockedFile;
 import dev.torc.storage.WholeFile;
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;

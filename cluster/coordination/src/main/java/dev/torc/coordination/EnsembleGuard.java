@@ -1,7 +1,7 @@
 package dev.torc.coordination;
 
-import dev.torc.transport.PeerTls;
-import dev.torc.transport.PeerTlsMode;
+import dev.torc.transport.peer.PeerTls;
+import dev.torc.transport.peer.PeerTlsMode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;

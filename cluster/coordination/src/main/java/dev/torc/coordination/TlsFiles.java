@@ -1,8 +1,8 @@
 package dev.torc.coordination;
 
-import dev.torc.transport.PeerTls;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
+import dev.torc.transport.peer.PeerTls;
 import dev.torc.transport.tls.PeerContexts;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;

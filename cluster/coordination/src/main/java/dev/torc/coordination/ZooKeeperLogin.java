@@ -1,6 +1,6 @@
 package dev.torc.coordination;
 
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.torc.manager;
 import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.topology.Node;
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;

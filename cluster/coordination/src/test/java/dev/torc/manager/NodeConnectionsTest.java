@@ -12,7 +12,7 @@ import dev.torc.topology.Pulse;
 import dev.torc.topology.Question;
 import dev.torc.topology.ShardControl.Upstream;
 import dev.torc.topology.SlotTransfers.Progress;
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.peers.Large;
 import dev.torc.peers.SilentNetwork;
 import dev.torc.transport.ClientSockets;
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

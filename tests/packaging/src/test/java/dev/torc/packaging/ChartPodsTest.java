@@ -124,7 +124,7 @@ class ChartPodsTest {
         Pod replica = primary == first ? second : first;
         for (Pod pod : List.of(primary, proxy)) {
             assertThat(ask(pod, "ACL", "SETUSER", "intruder", "on", "nopass", "+@all"))
-                    .startsWith("NOPERM");
+                    .startsWith(pod.equals(proxy) ? "ERR 'acl setuser' is not served" : "NOPERM");
             assertThat(ask(pod, "CONFIG", "GET", "cluster-password")).doesNotContain("among-us");
         }
         assertThat(askAs(primary, "default", Chart.ADMIN_PASSWORD, "ACL", "SETUSER", "reports"))

@@ -43,10 +43,12 @@ class ChartTest {
         String proxy = "Deployment shop-torc-proxy";
 
         assertThat(chart.container(proxy).toString())
-                .contains(
-                        "--tls-cert-file=/etc/torc/public-tls/tls.crt",
-                        "--node-tls-keys=/etc/torc/tls",
-                        "mountPath=/etc/torc/public-tls");
+                .contains("--tls-cert-file=/etc/torc/public-tls/tls.crt", "mountPath=/etc/torc/public-tls")
+                .doesNotContain("--node-tls");
+        assertThat(render("tls.enabled=true,tls.secret=private,tls.publicSecret=from-acme,upgradeFrom12=true")
+                        .container(proxy)
+                        .toString())
+                .contains("--node-tls-keys=/etc/torc/tls");
         assertThat(chart.pod(proxy).toString()).contains("secretName=from-acme");
         assertThat(chart.pod(NODES).toString()).doesNotContain("public-tls");
     }

@@ -1,6 +1,6 @@
 package dev.torc.transport;
 
-import dev.torc.transport.tls.PeerContexts;
+import dev.torc.transport.peer.PeerTls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,7 +131,7 @@ public final class ClientSockets {
         if (type != '+' && request.isRequired()) {
             throw new IOException(PeerTls.REFUSED);
         }
-        return type == '+' ? PeerContexts.of(request.key()).getSocketFactory() : null;
+        return type == '+' ? request.key().context().getSocketFactory() : null;
     }
 
     /** Makes short attempts until the time is over. */

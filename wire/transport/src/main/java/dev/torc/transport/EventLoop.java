@@ -1,5 +1,6 @@
 package dev.torc.transport;
 
+import dev.torc.transport.peer.PeerTls;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 

@@ -1,5 +1,6 @@
 package dev.torc.transport;
 
+import dev.torc.transport.peer.PeerTls;
 import java.io.IOException;
 
 /** Configures a transport's TLS. Changes apply to new connections. */

@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.transport.peer.PeerTls;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;

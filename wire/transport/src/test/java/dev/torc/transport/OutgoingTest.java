@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.memory.Memory;
 import dev.torc.peers.Forwarder;
 import dev.torc.transport.TlsConfig.Library;
+import dev.torc.transport.peer.PeerTls;
+import dev.torc.transport.peer.PeerTlsMode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

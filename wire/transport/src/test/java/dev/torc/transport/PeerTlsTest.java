@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.transport.TlsConfig.Library;
-import dev.torc.transport.tls.PeerContexts;
+import dev.torc.transport.peer.PeerKey;
+import dev.torc.transport.peer.PeerTls;
+import dev.torc.transport.peer.PeerTlsMode;
 import dev.torc.transport.tls.TlsClient;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -91,7 +93,8 @@ class PeerTlsTest {
                 try (Socket caller = listener.accept()) {
                     caller.getInputStream().readNBytes(PeerTls.REQUEST_BYTES);
                     caller.getOutputStream().write("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
-                    PeerContexts.of(PeerKey.of("b"))
+                    PeerKey.of("b")
+                            .context()
                             .getSocketFactory()
                             .createSocket(caller, null, true)
                             .getInputStream()

@@ -1,6 +1,6 @@
 package dev.torc.proxy.topology;
 
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 
 /**
  * Which of a proxy's links use the cluster's key. Pools and other regions do not have it.

@@ -23,6 +23,7 @@ import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.PeerLinks;
 import dev.torc.proxy.topology.WatchedManagers;
 import dev.torc.server.RunningServer;
 import dev.torc.topology.Request;
@@ -123,7 +124,8 @@ public final class SessionCluster implements AutoCloseable {
     }
 
     private void startProxy(Machine machine) throws IOException {
-        LinkSettings links = new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, SECRET, false);
+        LinkSettings links =
+                new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, SECRET, false, PeerLinks.NONE);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
         ClientSettings clients =
                 new ClientSettings(tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true);

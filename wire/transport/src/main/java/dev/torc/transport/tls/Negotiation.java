@@ -3,7 +3,7 @@ package dev.torc.transport.tls;
 import dev.torc.memory.Memory;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerTls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,8 +1,9 @@
 package dev.torc.transport.tls;
 
-import dev.torc.transport.PeerKey;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.TlsPolicy;
+import dev.torc.transport.peer.PeerKey;
+import dev.torc.transport.peer.PeerTrustManager;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -54,7 +55,7 @@ final class PeerCodecs {
 
     private static Supplier<RecordCodec> java(Side side) {
         return () -> {
-            SSLEngine engine = PeerContexts.of(side.key).createSSLEngine();
+            SSLEngine engine = side.key.context().createSSLEngine();
             engine.setUseClientMode(side.isClient);
             engine.setNeedClientAuth(!side.isClient);
             engine.setEnabledProtocols(new String[] {TlsRules.TLS_13});

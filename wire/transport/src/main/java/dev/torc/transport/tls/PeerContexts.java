@@ -1,9 +1,12 @@
 package dev.torc.transport.tls;
 
-import dev.torc.transport.PeerKey;
-import dev.torc.transport.PeerTls;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
+import dev.torc.transport.peer.KeyMaterial;
+import dev.torc.transport.peer.PeerKey;
+import dev.torc.transport.peer.PeerKeyManager;
+import dev.torc.transport.peer.PeerTls;
+import dev.torc.transport.peer.PeerTrustManager;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +26,7 @@ public final class PeerContexts {
     private static final int CACHED_MAX = 8;
 
     /** Each has its own context, so that no session is resumed after its key was revoked. */
-    private record Trust(@Nullable KeyMaterial files, List<PeerKey> keys, boolean isNegotiated) {
+    private record Trust(@Nullable KeyMaterial files, List<PeerKey> keys) {
         SSLContext context() {
             return KeyMaterial.of(
                             new PeerKeyManager(this::keyOf, files == null ? null : files.keys()),
@@ -33,7 +36,7 @@ public final class PeerContexts {
 
         private @Nullable PeerKey keyOf(@Nullable String protocol) {
             return keys.stream()
-                    .filter(key -> !isNegotiated || key.name().equals(protocol))
+                    .filter(key -> key.name().equals(protocol))
                     .findFirst()
                     .orElse(null);
         }
@@ -56,14 +59,9 @@ public final class PeerContexts {
     /** Returns a context for servers and clients. Each connection gets the current keys and files. */
     public SSLContext context(PeerTls peers) {
         return new RenewedContext(
-                () -> cached(new Trust(files == null ? null : files.get(), peers.keys(), true)),
+                () -> cached(new Trust(files == null ? null : files.get(), peers.keys())),
                 policy,
                 () -> peers.keys().stream().map(PeerKey::name).toList());
-    }
-
-    /** Returns the context for a link whose key was agreed on before the handshake. */
-    public static SSLContext of(PeerKey key) {
-        return WITHOUT_FILES.cached(new Trust(null, List.of(key), false));
     }
 
     /** Whether a handshake has failed because the two sides share no key. */

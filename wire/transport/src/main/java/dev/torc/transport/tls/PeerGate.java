@@ -4,8 +4,8 @@ import dev.torc.memory.Memory;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
-import dev.torc.transport.PeerKey;
-import dev.torc.transport.PeerTls;
+import dev.torc.transport.peer.PeerKey;
+import dev.torc.transport.peer.PeerTls;
 
 /**
  * Stands before a new client's handler until its first input. If that is a {@link PeerTls.Request}, the handler is

@@ -2,6 +2,7 @@ package dev.torc.transport.tls;
 
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
+import dev.torc.transport.peer.KeyMaterial;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

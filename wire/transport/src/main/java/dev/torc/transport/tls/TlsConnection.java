@@ -40,7 +40,7 @@ final class TlsConnection implements ConnectionHandler, Connection {
     private final RecordCodec codec;
     private final Scratch scratch;
 
-    /** Whether the link uses a {@link dev.torc.transport.PeerKey}, whose certificate names no user. */
+    /** Whether the link uses a {@link dev.torc.transport.peer.PeerKey}, whose certificate names no user. */
     private final boolean isPeer;
 
     private final Backlog undecrypted = new Backlog();

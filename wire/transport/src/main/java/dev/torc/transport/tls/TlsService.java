@@ -2,10 +2,11 @@ package dev.torc.transport.tls;
 
 import dev.torc.heap.SharedHeap;
 import dev.torc.transport.Endpoint;
-import dev.torc.transport.PeerTls;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsOptions;
+import dev.torc.transport.peer.KeyMaterial;
+import dev.torc.transport.peer.PeerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

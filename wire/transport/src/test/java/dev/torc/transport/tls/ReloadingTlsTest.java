@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.peers.Large;
 import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TestCertificates;
+import dev.torc.transport.peer.KeyMaterial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

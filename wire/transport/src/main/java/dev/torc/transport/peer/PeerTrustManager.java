@@ -1,6 +1,5 @@
-package dev.torc.transport.tls;
+package dev.torc.transport.peer;
 
-import dev.torc.transport.PeerKey;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @see PeerKeyManager
  */
-final class PeerTrustManager extends X509ExtendedTrustManager {
+public final class PeerTrustManager extends X509ExtendedTrustManager {
     private interface Check {
         void by(X509ExtendedTrustManager authorities) throws CertificateException;
     }
@@ -24,7 +23,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
     private final Function<@Nullable String, @Nullable PeerKey> keyOfProtocol;
     private final @Nullable X509ExtendedTrustManager configured;
 
-    PeerTrustManager(
+    public PeerTrustManager(
             Function<@Nullable String, @Nullable PeerKey> keyOfProtocol,
             @Nullable X509ExtendedTrustManager configured) {
         this.keyOfProtocol = keyOfProtocol;

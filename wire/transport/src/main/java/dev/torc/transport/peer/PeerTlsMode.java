@@ -1,4 +1,4 @@
-package dev.torc.transport;
+package dev.torc.transport.peer;
 
 import dev.torc.text.TextFile;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.torc.transport;
+package dev.torc.transport.peer;
 
 import dev.torc.text.Digests;
 import java.io.ByteArrayInputStream;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
+import javax.net.ssl.SSLContext;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1GeneralizedTime;
@@ -38,6 +39,7 @@ import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.math.ec.custom.sec.SecP256R1Curve;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS identity that all processes with the same cluster password share. HKDF (RFC 5869) turns the password into a
@@ -62,6 +64,7 @@ public final class PeerKey {
     private final PrivateKey privateKey;
     private final X509Certificate certificate;
     private final String name;
+    private @Nullable SSLContext context;
 
     private PeerKey(String password) throws GeneralSecurityException, IOException {
         byte[] seed = KDF.getInstance("HKDF-SHA256")
@@ -137,6 +140,15 @@ public final class PeerKey {
 
     public X509Certificate certificate() {
         return certificate;
+    }
+
+    /** Returns the JDK's TLS for links that have agreed on this key before the handshake. */
+    public synchronized SSLContext context() {
+        if (context == null) {
+            context = KeyMaterial.of(new PeerKeyManager(_ -> this, null), new PeerTrustManager(_ -> this, null))
+                    .context();
+        }
+        return context;
     }
 
     /** Whether a certificate has this key's public half. A handshake proves that its sender has the private half. */

@@ -1,4 +1,4 @@
-package dev.torc.transport.tls;
+package dev.torc.transport.peer;
 
 import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
@@ -8,8 +8,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** A certificate with its key, the authorities to trust, and the JDK's context for them. */
-record KeyMaterial(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust, SSLContext context) {
-    static KeyMaterial of(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
+public record KeyMaterial(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust, SSLContext context) {
+    public static KeyMaterial of(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);

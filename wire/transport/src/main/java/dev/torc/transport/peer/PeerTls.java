@@ -1,4 +1,4 @@
-package dev.torc.transport;
+package dev.torc.transport.peer;
 
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

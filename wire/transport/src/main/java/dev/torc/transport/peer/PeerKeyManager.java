@@ -1,6 +1,5 @@
-package dev.torc.transport.tls;
+package dev.torc.transport.peer;
 
-import dev.torc.transport.PeerKey;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -17,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The protocol is the one that ALPN has negotiated, which is null or empty for none.
  */
-final class PeerKeyManager extends X509ExtendedKeyManager {
+public final class PeerKeyManager extends X509ExtendedKeyManager {
     private final Function<@Nullable String, @Nullable PeerKey> keyOfProtocol;
     private final @Nullable X509ExtendedKeyManager configured;
 
-    PeerKeyManager(
+    public PeerKeyManager(
             Function<@Nullable String, @Nullable PeerKey> keyOfProtocol, @Nullable X509ExtendedKeyManager configured) {
         this.keyOfProtocol = keyOfProtocol;
         this.configured = configured;
