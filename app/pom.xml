@@ -70,7 +70,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Bouncy Castle's jar is signed, which keeps it out of the AOT cache and slows each start. PeerKey needs few parts. -->
+      <!-- Bouncy Castle's jar is signed, which keeps it out of the AOT cache and slows each start. PeerKey needs no provider. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
@@ -81,11 +81,11 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <property name="original" value="${org.bouncycastle:bcprov-jdk18on:jar}"/>
-                <basename property="name" file="${original}"/>
-                <delete file="${project.build.directory}/lib/${name}"/>
-                <zip destfile="${project.build.directory}/lib/${name}" modificationtime="2026-01-01T00:00:00">
-                  <zipfileset src="${original}" includes="org/bouncycastle/asn1/** org/bouncycastle/math/** org/bouncycastle/util/** org/bouncycastle/crypto/* **/LICENSE*"/>
+                <property name="bouncy.jar" value="${org.bouncycastle:bcprov-jdk18on:jar}"/>
+                <basename property="bouncy.name" file="${bouncy.jar}"/>
+                <delete file="${project.build.directory}/lib/${bouncy.name}"/>
+                <zip destfile="${project.build.directory}/lib/${bouncy.name}" modificationtime="2026-01-01T00:00:00">
+                  <zipfileset src="${bouncy.jar}" includes="org/** **/LICENSE*" excludes="org/bouncycastle/pqc/** org/bouncycastle/jcajce/** org/bouncycastle/jce/**"/>
                 </zip>
               </target>
             </configuration>

@@ -55,8 +55,6 @@ class ChartFollowTest {
                         "--server=shop-torc-nodes:6379",
                         "--password-file=/etc/torc/secret/password",
                         "--cluster-password-file=/etc/torc/secret/cluster-password",
-                        "--tls-trusted=/etc/torc/tls/ca.crt",
-                        "--tls-keys=/etc/torc/tls",
                         "--publication=cache",
                         "/etc/torc/follow/rules.yml");
         Object rules = new Yaml()

@@ -197,6 +197,7 @@ class ChartResizeTest {
     private void limitMemory(boolean isLimited) throws IOException {
         for (Pod node : nodes) {
             try (RespConnection connection = connect(node)) {
+                connection.call("AUTH", Chart.ADMIN_PASSWORD);
                 String used = connection.call("INFO", "memory").wire().replaceAll("(?s).*\nused_memory:(\\d+).*", "$1");
                 String limit = isLimited ? used : "0";
                 assertThat(connection

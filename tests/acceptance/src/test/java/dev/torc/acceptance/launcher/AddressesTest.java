@@ -118,10 +118,9 @@ class AddressesTest {
         assertThat(backup("stranger", "--server rediss://localhost:" + tlsPort))
                 .startsWith("1 ")
                 .contains("certification path");
-        assertThat(backup(
-                        "stranger",
-                        other + " --tls-trusted " + certificates.get("ca").certificateFile()))
-                .startsWith("0 ");
+        String trusting = other + " --tls-trusted " + certificates.get("ca").certificateFile();
+        assertThat(backup("stranger", trusting)).startsWith("1 ").contains("--tls-any-name");
+        assertThat(backup("stranger", trusting + " --tls-any-name")).startsWith("0 ");
     }
 
     @Test
