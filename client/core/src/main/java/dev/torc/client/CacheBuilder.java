@@ -20,8 +20,11 @@ public final class CacheBuilder<K, V> {
     final String name;
     final KeyCodec<K> keys;
     final ValueCodec<V> values;
+    String keyPrefix;
 
     @Nullable Duration expireAfterWrite;
+
+    BiFunction<? super K, ? super V, @Nullable Duration> expireEach = (key, value) -> null;
 
     @Nullable Duration refreshAfterWrite;
 
@@ -49,6 +52,7 @@ public final class CacheBuilder<K, V> {
                 "1 to 200 characters, none of space : * ? [ ] { } \\");
         this.torc = torc;
         this.name = name;
+        this.keyPrefix = name + ":";
         this.keys = keys;
         this.values = values;
     }
@@ -61,9 +65,23 @@ public final class CacheBuilder<K, V> {
         return new CacheBuilder<>(torc, name, codec, values);
     }
 
+    /**
+     * Sets how keys begin in the server, to share entries with another library. The default is the name and a colon.
+     */
+    public CacheBuilder<K, V> keyPrefix(String prefix) {
+        keyPrefix = prefix;
+        return this;
+    }
+
     /** Sets the time after which a value expires. By default values stay until the server needs their memory. */
     public CacheBuilder<K, V> expireAfterWrite(Duration time) {
         expireAfterWrite = atLeastOneMs("expireAfterWrite", time);
+        return this;
+    }
+
+    /** Gives each value its own time until it expires, unless {@link #expireAfterWrite} is set. Null means never. */
+    public CacheBuilder<K, V> expireEach(BiFunction<? super K, ? super V, @Nullable Duration> time) {
+        expireEach = time;
         return this;
     }
 

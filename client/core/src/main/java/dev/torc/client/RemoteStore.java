@@ -15,6 +15,7 @@ import dev.torc.client.node.Result;
 import dev.torc.client.node.Servers.Route;
 import dev.torc.client.value.Envelope;
 import dev.torc.client.value.ValueCodec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -67,7 +68,7 @@ final class RemoteStore<K, V> {
         this.times = times;
         codec = options.values;
         envelope = new Envelope(options.version, options.compressAbove);
-        prefix = options.name + ":";
+        prefix = options.keyPrefix;
         cacheTag = "cache:" + options.name;
         near = torc.nearCaches.add(prefix, options.nearCache, options.onlyHotKeys);
         reader = new ValueReader<>(envelope, codec, codecFailures, times, near);
@@ -340,7 +341,10 @@ final class RemoteStore<K, V> {
         if (!put.once()) {
             request.patient();
         }
-        Long expiryMs = times.expiryMs(put.expireAfter(), value == null);
+        Duration lifetime = put.expireAfter() == null && options.expireAfterWrite == null && value != null
+                ? options.expireEach.apply(key, value)
+                : put.expireAfter();
+        Long expiryMs = times.expiryMs(lifetime, value == null);
         if (put.keepExpiry()) {
             request.with("KEEPTTL");
         } else if (expiryMs != null) {
@@ -438,6 +442,6 @@ final class RemoteStore<K, V> {
 
     /** Returns a pattern that matches the names of all keys. */
     String pattern() {
-        return prefix + "*";
+        return prefix.replaceAll("[*?\\[\\\\]", "\\\\$0") + "*";
     }
 }

@@ -16,7 +16,7 @@ public interface Torc extends AutoCloseable {
      * Connects with default options.
      *
      * @param uris a server, or some nodes of a cluster: {@code redis://[user:password@]host[:port]}, or
-     *     {@code rediss://} for TLS
+     *     {@code rediss://} for TLS; or one {@code redis-sentinel://[user:password@]host:port[,host:port]#name}
      * @throws IllegalArgumentException if there is no address, or an invalid one
      */
     static Torc connect(String... uris) {
@@ -69,6 +69,15 @@ public interface Torc extends AutoCloseable {
      * @throws dev.torc.client.error.TorcException if the server has not confirmed it
      */
     void setPolicy(String cache, @Nullable CachePolicy policy);
+
+    /**
+     * Checks that every primary answers. Caches hide an outage from their readers, so health checks need this.
+     *
+     * @throws dev.torc.client.error.TorcException if one does not
+     */
+    default void ping() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot ping");
+    }
 
     /** Closes the connections. Waiting calls fail, and later ones act as if there was no server. */
     @Override

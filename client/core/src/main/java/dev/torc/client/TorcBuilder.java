@@ -23,6 +23,16 @@ public final class TorcBuilder {
         addRegion(uris);
     }
 
+    private TorcBuilder(RedisURI[] uris) {
+        regions.add(List.of(uris));
+    }
+
+    /** Begins a connection like {@link Torc#builder}, with addresses that text cannot express. */
+    public static TorcBuilder of(RedisURI... uris) {
+        check(uris.length > 0, "uris", List.of(), "at least one");
+        return new TorcBuilder(uris);
+    }
+
     private void addRegion(List<String> uris) {
         check(!uris.isEmpty(), "uris", uris, "at least one");
         regions.add(uris.stream().map(RedisURI::create).toList());

@@ -127,6 +127,11 @@ final class TorcClient implements Torc {
     }
 
     @Override
+    public void ping() {
+        servers.callPrimaries(Request.of("PING"));
+    }
+
+    @Override
     public void awaitDatabase(String name, Duration timeout) {
         TorcBuilder.check(!timeout.isNegative() && !timeout.isZero(), "timeout", timeout, "more than 0");
         observed("", "REGION", 0, () -> {

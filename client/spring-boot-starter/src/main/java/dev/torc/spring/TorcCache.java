@@ -26,12 +26,16 @@ final class TorcCache extends AbstractValueAdaptingCache {
     private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
     private final dev.torc.client.Cache<Object, Object> cache;
+    private final String name;
+    private final Layout layout;
     private final @Nullable CachedCall call;
     private final MissedKeys missed;
 
     /** @param call null: somebody uses the cache without an annotation */
-    TorcCache(dev.torc.client.Cache<Object, Object> cache, @Nullable CachedCall call) {
-        super(true);
+    TorcCache(String name, dev.torc.client.Cache<Object, Object> cache, Layout layout, @Nullable CachedCall call) {
+        super(layout.storesNull());
+        this.name = name;
+        this.layout = layout;
         this.cache = cache;
         this.call = call;
         missed = call == null ? new MissedKeys() : call.missed;
@@ -39,7 +43,7 @@ final class TorcCache extends AbstractValueAdaptingCache {
 
     @Override
     public String getName() {
-        return cache.name();
+        return name;
     }
 
     @Override
@@ -83,7 +87,7 @@ final class TorcCache extends AbstractValueAdaptingCache {
         try {
             return (T) fromStoreValue(Tagged.unwrap(cache.get(key, missing -> {
                 T value = loader.call();
-                return new Tagged(toStoreValue(value), tags(value));
+                return value == null && !isAllowNullValues() ? null : new Tagged(toStoreValue(value), tags(value));
             })));
         } catch (LoadException e) {
             throw new ValueRetrievalException(key, loader, e.getCause() == null ? e : e.getCause());
@@ -139,9 +143,9 @@ final class TorcCache extends AbstractValueAdaptingCache {
         return cache.remove(key);
     }
 
-    /** Removes all entries, in a time that does not depend on their number. */
     @Override
     public void clear() {
+        layout.clearOthers();
         cache.invalidateAll();
     }
 }

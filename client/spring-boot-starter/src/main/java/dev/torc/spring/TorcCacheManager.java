@@ -6,6 +6,7 @@ import dev.torc.client.Torc;
 import dev.torc.client.value.FieldJson;
 import dev.torc.client.value.ValueCodec;
 import dev.torc.spring.TorcProperties.CacheSettings;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -14,18 +15,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
 /** Opens each cache when somebody first asks for its name. */
 public final class TorcCacheManager implements CacheManager {
+    /** {@code Page}, {@code Slice} and their parts. */
+    private static final String SPRING_DATA_VALUES = "org.springframework.data.domain.";
+
+    private record Open(dev.torc.client.Cache<Object, Object> cache, Layout layout) {}
+
     private final Torc torc;
     private final TorcProperties properties;
-    private final FieldJson json;
-    private final ValueCodec<Object> values;
-    private final Map<String, dev.torc.client.Cache<Object, Object>> caches = new ConcurrentHashMap<>();
+    private final Function<String, @Nullable Layout> layouts;
+    private final Map<String, Open> caches = new ConcurrentHashMap<>();
     private final List<Consumer<dev.torc.client.Cache<Object, Object>>> listeners = new CopyOnWriteArrayList<>();
 
     /**
@@ -44,28 +48,48 @@ public final class TorcCacheManager implements CacheManager {
             ClassLoader classLoader,
             Collection<String> applicationPackages,
             @Nullable ValueCodec<Object> codec) {
+        this(torc, properties, ownLayouts(properties, classLoader, applicationPackages, codec));
+    }
+
+    /** @param layouts returns null for a cache that does not exist */
+    TorcCacheManager(Torc torc, TorcProperties properties, Function<String, @Nullable Layout> layouts) {
         this.torc = torc;
         this.properties = properties;
-        this.json = new FieldJson(
-                classLoader,
-                Stream.concat(
-                                applicationPackages.stream().map(name -> name + "."),
-                                properties.getValueClasses().stream())
-                        .toList());
-        values = codec == null ? json.values(Object.class) : codec;
+        this.layouts = layouts;
+    }
+
+    private static Function<String, @Nullable Layout> ownLayouts(
+            TorcProperties properties,
+            ClassLoader classLoader,
+            Collection<String> applicationPackages,
+            @Nullable ValueCodec<Object> codec) {
+        ValueCodec<Object> json = json(properties, classLoader, applicationPackages);
+        return name -> torc ->
+                torc.cache(name, new WithNulls(codec == null ? json : codec)).keys(KeyCodec.of(json));
+    }
+
+    static ValueCodec<Object> json(
+            TorcProperties properties, ClassLoader classLoader, Collection<String> applicationPackages) {
+        List<String> allowed = new ArrayList<>(properties.getValueClasses());
+        applicationPackages.forEach(name -> allowed.add(name + "."));
+        allowed.add(SPRING_DATA_VALUES);
+        return new FieldJson(classLoader, allowed).values(Object.class);
     }
 
     /** The cache of this name, as the current call of a cached method sees it. */
     @Override
-    public Cache getCache(String name) {
-        dev.torc.client.Cache<Object, Object> cache = caches.get(name);
-        return new TorcCache(cache == null ? open(name) : cache, CachedCall.current());
+    public @Nullable Cache getCache(String name) {
+        Open known = caches.get(name);
+        Open open = known == null ? open(name) : known;
+        return open == null
+                ? null
+                : open.layout.decorate(new TorcCache(name, open.cache, open.layout, CachedCall.current()));
     }
 
     /** Hears of all caches: of those that are open now, and of later ones. */
     synchronized void onOpen(Consumer<dev.torc.client.Cache<Object, Object>> listener) {
         listeners.add(listener);
-        caches.values().forEach(listener);
+        caches.values().forEach(open -> listener.accept(open.cache));
     }
 
     @Override
@@ -73,23 +97,25 @@ public final class TorcCacheManager implements CacheManager {
         return List.copyOf(caches.keySet());
     }
 
-    private synchronized dev.torc.client.Cache<Object, Object> open(String name) {
-        dev.torc.client.Cache<Object, Object> there = caches.get(name);
-        if (there != null) {
-            return there;
+    private synchronized @Nullable Open open(String name) {
+        if (caches.containsKey(name)) {
+            return caches.get(name);
         }
-        CacheBuilder<Object, Object> builder = torc.cache(name, new WithNulls(values))
-                .keys(KeyCodec.of(json.values(Object.class)))
-                .tags((key, value) -> value instanceof Tagged tagged ? tagged.tags() : List.of());
+        Layout layout = layouts.apply(name);
+        if (layout == null) {
+            return null;
+        }
+        CacheBuilder<Object, Object> builder =
+                layout.begin(torc).tags((key, value) -> value instanceof Tagged tagged ? tagged.tags() : List.of());
         set(name, CacheSettings::getExpireAfterWrite, builder::expireAfterWrite);
         set(name, CacheSettings::getRefreshAfterWrite, builder::refreshAfterWrite);
         set(name, CacheSettings::getStaleWhileFailing, builder::staleWhileFailing);
         set(name, CacheSettings::getNearCache, builder::nearCache);
         set(name, CacheSettings::getVersion, builder::version);
         dev.torc.client.Cache<Object, Object> cache = builder.build();
-        caches.put(name, cache);
+        caches.put(name, new Open(cache, layout));
         listeners.forEach(listener -> listener.accept(cache));
-        return cache;
+        return caches.get(name);
     }
 
     private <T> void set(String cache, Function<CacheSettings, @Nullable T> setting, Consumer<T> to) {

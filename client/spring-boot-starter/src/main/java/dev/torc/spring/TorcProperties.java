@@ -19,7 +19,16 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  */
 @ConfigurationProperties("torc")
 public class TorcProperties {
-    /** One server, or some nodes of a cluster. */
+    /** Whose keys and values the caches use. */
+    public enum Format {
+        TORC,
+        SPRING_REDIS
+    }
+
+    /** By default, that of Spring's Redis cache if the application is set up for it. */
+    private @Nullable Format layout;
+
+    /** One server, or some nodes of a cluster. Without them, spring.data.redis applies. */
     private List<String> uris = new ArrayList<>(List.of("redis://localhost:6379"));
 
     /** The addresses of each region that gets the calls while all regions before it are lost. */
@@ -42,6 +51,14 @@ public class TorcProperties {
 
     /** Settings by the caches' names. */
     private Map<String, CacheSettings> caches = new HashMap<>();
+
+    public @Nullable Format getLayout() {
+        return layout;
+    }
+
+    public void setLayout(@Nullable Format layout) {
+        this.layout = layout;
+    }
 
     public List<String> getUris() {
         return uris;

@@ -118,11 +118,14 @@ class TorcStarterTest {
         FieldJson json = new FieldJson(getClass().getClassLoader(), List.of());
         try (Torc torc = Torc.connect(TORC.uri())) {
             TorcCache cache = new TorcCache(
+                    "few",
                     torc.cache("few", json.values(Object.class))
                             .keys(KeyCodec.of(json.values(Object.class)))
                             .parallelLoads(1)
                             .loadTimeout(Duration.ofMillis(50))
                             .build(),
+                    client ->
+                            client.cache("few", json.values(Object.class)).keys(KeyCodec.of(json.values(Object.class))),
                     null);
             assertThatThrownBy(() -> cache.get("outer", () -> cache.get("inner", () -> "never")))
                     .hasRootCauseInstanceOf(LoadException.class)

@@ -43,6 +43,7 @@ public final class Discovery implements AutoCloseable {
     private final Connector.Context context;
     private final RegionHealth health;
     private final RedisURI template;
+    private final @Nullable Sentinels sentinels;
     private final Duration timeout;
     private final Duration connectTimeout;
     private final Set<String> seeds = new HashSet<>();
@@ -76,10 +77,18 @@ public final class Discovery implements AutoCloseable {
         sockets = new Sockets(connectTimeout);
         long silenceNanos = Math.max(timeout.toNanos(), SILENCE.toNanos());
         context = new Connector.Context(sockets.client(), timer, new Backlog.Limits(waitingMax, silenceNanos));
-        template = uris.get(0);
+        RedisURI uriOfFirst = uris.get(0);
+        sentinels = uriOfFirst.getSentinels().isEmpty() ? null : new Sentinels(context, uriOfFirst);
+        template = sentinels == null
+                ? uriOfFirst
+                : RedisURI.Builder.redis("unknown")
+                        .withSsl(uriOfFirst)
+                        .withAuthentication(uriOfFirst)
+                        .withDatabase(uriOfFirst.getDatabase())
+                        .build();
         this.timeout = timeout;
         this.connectTimeout = connectTimeout;
-        for (RedisURI uri : uris) {
+        for (RedisURI uri : sentinels == null ? uris : List.<RedisURI>of()) {
             seeds.add(node(uri.getHost(), uri.getPort()).toString());
         }
         look();
@@ -121,7 +130,8 @@ public final class Discovery implements AutoCloseable {
         if (now == null) {
             Throwable failure = lastFailure;
             String why = failure == null ? "" : ": " + Failures.reason(failure);
-            throw new UnavailableException("none of " + nodes.keySet() + " has answered yet" + why, failure);
+            throw new UnavailableException(
+                    "none of " + (nodes.isEmpty() ? sentinels : nodes.keySet()) + " has answered yet" + why, failure);
         }
         return now;
     }
@@ -140,6 +150,9 @@ public final class Discovery implements AutoCloseable {
 
     Node anyNode() {
         List<Node> all = List.copyOf(nodes.values());
+        if (all.isEmpty()) {
+            throw new UnavailableException("none of " + sentinels + " has named a primary yet", lastFailure);
+        }
         return all.get(ThreadLocalRandom.current().nextInt(all.size()));
     }
 
@@ -156,7 +169,22 @@ public final class Discovery implements AutoCloseable {
 
     private void look() {
         looksSoon.set(false);
-        Node asked = anyNode();
+        if (sentinels == null) {
+            lookAt(anyNode());
+            return;
+        }
+        sentinels.primary().orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS).whenComplete((primary, failure) -> {
+            if (failure == null) {
+                lookAt(node(primary.getHostString(), primary.getPort()));
+            } else {
+                lastFailure = failure.getCause() == null ? failure : failure.getCause();
+                health.failed(System.nanoTime());
+                lookSoon();
+            }
+        });
+    }
+
+    private void lookAt(Node asked) {
         try {
             asked.link()
                     .thenApply(link -> link.send(QUESTIONS))
@@ -238,12 +266,15 @@ public final class Discovery implements AutoCloseable {
 
     @Override
     public String toString() {
-        return String.join(", ", seeds);
+        return sentinels == null ? String.join(", ", seeds) : sentinels.toString();
     }
 
     @Override
     public void close() {
         timer.shutdownNow();
+        if (sentinels != null) {
+            sentinels.close();
+        }
         sockets.close();
         nodes.values().forEach(Node::close);
     }

@@ -1,0 +1,21 @@
+package dev.torc.spring;
+
+import dev.torc.client.CacheBuilder;
+import dev.torc.client.Torc;
+import org.springframework.cache.Cache;
+
+/** How one cache's entries look in the server: Torc's own form, or that of {@link RedisLayout}. */
+interface Layout {
+    CacheBuilder<Object, Object> begin(Torc torc);
+
+    default boolean storesNull() {
+        return true;
+    }
+
+    /** Removes the entries that Torc's client has not written. */
+    default void clearOthers() {}
+
+    default Cache decorate(Cache cache) {
+        return cache;
+    }
+}

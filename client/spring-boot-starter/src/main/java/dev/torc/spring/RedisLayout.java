@@ -1,0 +1,100 @@
+package dev.torc.spring;
+
+import dev.torc.client.CacheBuilder;
+import dev.torc.client.KeyCodec;
+import dev.torc.client.Torc;
+import dev.torc.client.value.ValueCodec;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
+import org.springframework.cache.support.NullValue;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.data.redis.cache.RedisCache;
+import org.springframework.data.redis.cache.RedisCacheConfiguration;
+import org.springframework.data.redis.serializer.SerializationException;
+
+/**
+ * The keys, values and TTLs of one of Spring's Redis caches. Instances with and without the starter therefore share
+ * their entries, and see each other's evictions during a rolling deployment.
+ */
+final class RedisLayout extends RedisCache implements Layout, ValueCodec<Object> {
+    /** Precedes a value that Spring's serializer refuses, and that no instance without the starter can have cached. */
+    private static final byte[] JSON_MARK = "torc-json:".getBytes(StandardCharsets.US_ASCII);
+
+    private final ValueCodec<Object> json;
+    private final boolean isTransactionAware;
+    private final String prefix;
+
+    private RedisLayout(RedisCache like, boolean isTransactionAware, ValueCodec<Object> json) {
+        super(like.getName(), like.getNativeCache(), like.getCacheConfiguration());
+        this.json = json;
+        this.isTransactionAware = isTransactionAware;
+        RedisCacheConfiguration configuration = like.getCacheConfiguration();
+        prefix = configuration.usePrefix() ? configuration.getKeyPrefixFor(like.getName()) : "";
+    }
+
+    static @Nullable Layout of(@Nullable Cache cache, ValueCodec<Object> json) {
+        if (cache instanceof TransactionAwareCacheDecorator decorator) {
+            return new RedisLayout((RedisCache) decorator.getTargetCache(), true, json);
+        }
+        return cache == null ? null : new RedisLayout((RedisCache) cache, false, json);
+    }
+
+    @Override
+    public CacheBuilder<Object, Object> begin(Torc torc) {
+        String name = URLEncoder.encode(getName(), StandardCharsets.UTF_8).replace("*", "%2A");
+        return torc.cache(name, this)
+                .keys(KeyCodec.<Object>of(this::convertKey, text -> text))
+                .keyPrefix(prefix)
+                .expireEach(this::ttl)
+                .compressAbove(Integer.MAX_VALUE);
+    }
+
+    private @Nullable Duration ttl(Object key, Object value) {
+        Duration ttl =
+                getCacheConfiguration().getTtlFunction().getTimeToLive(key, fromStoreValue(Tagged.unwrap(value)));
+        return ttl.toMillis() < 1 ? null : ttl;
+    }
+
+    @Override
+    public byte[] encode(Object value) {
+        Object plain = Objects.requireNonNull(Tagged.unwrap(value));
+        try {
+            return serializeCacheValue(plain);
+        } catch (SerializationException e) {
+            byte[] text = json.encode(plain);
+            return ByteBuffer.allocate(JSON_MARK.length + text.length)
+                    .put(JSON_MARK)
+                    .put(text)
+                    .array();
+        }
+    }
+
+    @Override
+    public Object decode(byte[] bytes) {
+        if (Arrays.mismatch(bytes, JSON_MARK) == JSON_MARK.length) {
+            return json.decode(Arrays.copyOfRange(bytes, JSON_MARK.length, bytes.length));
+        }
+        return Objects.requireNonNullElse(deserializeCacheValue(bytes), NullValue.INSTANCE);
+    }
+
+    @Override
+    public boolean storesNull() {
+        return isAllowNullValues();
+    }
+
+    @Override
+    public void clearOthers() {
+        invalidate();
+    }
+
+    @Override
+    public Cache decorate(Cache cache) {
+        return isTransactionAware ? new TransactionAwareCacheDecorator(cache) : cache;
+    }
+}
