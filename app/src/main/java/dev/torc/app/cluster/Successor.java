@@ -35,7 +35,8 @@ record Successor(Node node, Optional<String> warning) {
         List<Node> able = report.inSync(shard).stream()
                 .filter(node -> !report.topology().isLeaving(node.id()))
                 .filter(node -> report.pulses().get(node.id()) instanceof Pulse pulse
-                        && pulse.health().canWrite())
+                        && pulse.health().canWrite()
+                        && pulse.health().wantsToLead())
                 .toList();
         List<Node> candidates = name != null || able.isEmpty() ? List.of(fallback) : able;
         Node primary = report.topology().primary(shard);

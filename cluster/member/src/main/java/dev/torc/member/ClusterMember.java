@@ -283,7 +283,19 @@ public final class ClusterMember implements ServerCluster {
     private Health health() {
         Persistence persistence = server.persistence();
         return new Health(
-                place.isLoaded() ? 100 : loadedPercent(persistence.loading()), persistence.writeRefusal() == null);
+                place.isLoaded() ? 100 : loadedPercent(persistence.loading()),
+                persistence.writeRefusal() == null,
+                priority());
+    }
+
+    /** Managers of 1.2.0 cannot read a priority. */
+    private int priority() {
+        if (!formats.areCurrent()) {
+            return Health.USUAL_PRIORITY;
+        }
+        return server.settings().cluster.noFailover.isOn()
+                ? 0
+                : server.settings().replication.priority.intValue();
     }
 
     private static int loadedPercent(Persistence.@Nullable Loading loading) {

@@ -33,6 +33,11 @@ final class KnownFormats {
         older.limit(limit);
     }
 
+    /** Whether the managers have found this version's level on all nodes. */
+    boolean areCurrent() {
+        return !formats.equals(NodeFormats.NONE) && older.limit().equals(FormatLimit.NONE);
+    }
+
     private String address(String id) {
         Node node = topology.node(id);
         return node == null ? id : node.address();

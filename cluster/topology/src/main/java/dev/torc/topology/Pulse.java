@@ -39,21 +39,22 @@ public record Pulse(
 
     /**
      * Writes one line: {@code torc-pulse}, a version and the fields. Version 3 has the health before {@code leaving}.
-     * It is written only if something is wrong, so that older managers understand healthy nodes.
+     * It is written only if something is wrong, so that older managers understand healthy nodes. Version 4 adds an
+     * unusual priority to it.
      */
     public byte[] encode() {
         boolean isGood = health.equals(Health.GOOD);
-        String text =
-                "torc-pulse " + (isGood ? 2 : 3) + " " + process + " " + leads + " " + journalEpoch + " " + offset + " "
-                        + (coordinated ? 1 : 0) + " " + Fields.written(upstream) + " " + Fields.written(dataOf)
-                        + (isGood ? "" : " " + health.written())
-                        + (leaving.equals(Progress.NONE) ? "" : " " + leaving.written());
+        int version = isGood ? 2 : health.priority() == Health.USUAL_PRIORITY ? 3 : 4;
+        String text = "torc-pulse " + version + " " + process + " " + leads + " " + journalEpoch + " " + offset + " "
+                + (coordinated ? 1 : 0) + " " + Fields.written(upstream) + " " + Fields.written(dataOf)
+                + (isGood ? "" : " " + health.written())
+                + (leaving.equals(Progress.NONE) ? "" : " " + leaving.written());
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** @throws MalformedException if the value is not a pulse */
     public static Pulse decode(byte[] value) {
-        Fields fields = Fields.ofValue(value, "torc-pulse", 3);
+        Fields fields = Fields.ofValue(value, "torc-pulse", 4);
         String process = fields.name("process");
         long leads = fields.number("epoch that it leads", 0, Long.MAX_VALUE);
         long journalEpoch = fields.number("journal's epoch", 0, Long.MAX_VALUE);

@@ -57,6 +57,14 @@ class StoredFormatsTest {
     }
 
     @Test
+    void aPulseHasAnUnusualPriority() {
+        Pulse pulse = new Pulse("a.1", 0, 2, 1_000, true, Upstream.HEARD, "", Progress.NONE, new Health(100, true, 0));
+        String text = "torc-pulse 4 a.1 0 2 1000 1 heard - 100 1 0";
+        assertThat(new String(pulse.encode(), StandardCharsets.US_ASCII)).isEqualTo(text);
+        assertThat(Pulse.decode(text.getBytes(StandardCharsets.US_ASCII))).isEqualTo(pulse);
+    }
+
+    @Test
     void sizesAndPlacesAreReadAsWritten() {
         Size size = new Size(3, 1, 7, 500, Size.State.WANTED);
         assertThat(size.encode()).asString().isEqualTo("torc-size 1 3 1 7 500 wanted");

@@ -11,7 +11,7 @@ public record ClusterScope(Settings settings) {
     public static final String OWN_CONFIGURATION = "redis.conf, --node of torc up, or nodes.settings of the Helm chart";
 
     private static final Pattern PER_NODE = Pattern.compile(
-            "bind.*|port|protected-mode|tls-.*|(cluster|replica)-announce.*|cluster-managers|replica-priority"
+            "bind.*|port|protected-mode|tls-.*|(cluster|replica)-announce.*|cluster-managers|replica-priority|cluster-replica-no-failover"
                     + "|journal-load-damaged");
 
     private static final Set<String> SIZED_BY_MACHINE =

@@ -27,6 +27,7 @@ public final class ClusterSettings extends SettingGroup {
     public final BooleanSetting requireFullCoverage;
     public final BooleanSetting allowReadsWhenDown;
     public final BooleanSetting localReads;
+    public final BooleanSetting noFailover;
     public final BooleanSetting multiSlotCommands;
     public final SlotStatsSetting slotStats;
 
@@ -109,8 +110,8 @@ public final class ClusterSettings extends SettingGroup {
                         "Allow cross-slot commands if one node owns all the slots; see cluster-clients.md"),
                 false);
         flag(notYet("cluster-allow-pubsubshard-when-down", "Allow sharded pub/sub while the cluster is down"), true);
-        flag(
-                notYet("cluster-replica-no-failover", "Never promote this replica automatically")
+        noFailover = flag(
+                used("cluster-replica-no-failover", "Like replica-priority 0; see clusters.md")
                         .alsoNamed("cluster-slave-no-failover"),
                 false);
         count(

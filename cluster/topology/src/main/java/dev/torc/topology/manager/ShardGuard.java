@@ -84,6 +84,9 @@ final class ShardGuard {
     /** Time since which the primary has been cut off from its replicas, or 0 if it is not. */
     private long cutOffSinceNanos;
 
+    /** The last epoch whose primary no operator has asked for. */
+    private long unrequestedEpoch;
+
     ShardGuard(
             String id,
             Mirror<Lease> mirror,
@@ -136,7 +139,7 @@ final class ShardGuard {
                 handOver(request.node(), requested.version(), lease, draft.topology(), now);
             } else if (request == null
                     && state == State.HEALTHY
-                    && (leavesAsPrimary(shard, draft.topology()) || !canWrite(shard.primary()))
+                    && (leavesAsPrimary(shard, draft.topology()) || !canWrite(shard.primary()) || standsIn(shard))
                     && now >= nextHandoverNanos) {
                 nextHandoverNanos = now + 3 * timing.nodeTimeoutNanos();
                 handOver("", -1, lease, draft.topology(), now);
@@ -249,6 +252,15 @@ final class ShardGuard {
                 && lease.inSync().stream().anyMatch(replica -> sees(replica, Upstream.SILENT));
     }
 
+    private boolean standsIn(Shard shard) {
+        return shard.epoch() == unrequestedEpoch && !wantsToLead(shard.primary());
+    }
+
+    private boolean wantsToLead(String node) {
+        Pulse pulse = probes.pulseSince(node, clocks.nanos() - timing.renewalNanos());
+        return pulse == null || pulse.health().wantsToLead();
+    }
+
     private boolean canWrite(String node) {
         Pulse pulse = probes.pulseSince(node, clocks.nanos() - timing.nodeTimeoutNanos());
         return pulse == null || pulse.health().canWrite();
@@ -299,6 +311,7 @@ final class ShardGuard {
                     next,
                     new Change.Put(Paths.lease(id), choice.lease().encode(), mirror.version()));
             enter(State.HEALTHY, choice.lease());
+            unrequestedEpoch = request == null ? choice.lease().epoch() : 0;
         } else if (succession.isStuck() && shard.state() != Shard.State.REVIEW) {
             enter(State.REVIEW, lease);
             draft.add(
@@ -324,7 +337,8 @@ final class ShardGuard {
         Node primary = topology.node(Node.idOf(lease.primary()));
         for (String replica : lease.inSync()) {
             String id = Node.idOf(replica);
-            boolean isWanted = wanted.isEmpty() ? !topology.isLeaving(id) && canWrite(id) : wanted.equals(id);
+            boolean isWanted =
+                    wanted.isEmpty() ? !topology.isLeaving(id) && canWrite(id) && wantsToLead(id) : wanted.equals(id);
             if (primary != null && isWanted) {
                 Pulse pulse = probes.pulseSince(id, now - timing.renewalNanos());
                 boolean isFit = pulse != null && pulse.process().equals(replica) && pulse.coordinated();

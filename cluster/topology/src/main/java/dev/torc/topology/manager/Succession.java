@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Who becomes primary after one that cannot acknowledge any more. In this order:
  *
  * <ol>
- *   <li>a listed replica that runs: each one has what was promised; the longest journal first, or the one that was
- *       asked for;
+ *   <li>a listed replica that runs: each one has what was promised; the one that was asked for, or else by priority and
+ *       then the longest journal. One of priority 0 only stands in for a running member that lacks its writes;
  *   <li>the last primary itself, if it runs but lost its lease;
  *   <li>with {@code min-replicas-to-ack}, if the last primary's process has ended: the next process of a listed
  *       replica, if it has all that the primary had since;
@@ -105,7 +105,11 @@ final class Succession {
         List<Pulse> listed = running.stream()
                 .filter(pulse -> lease.inSync().contains(pulse.process()) && !hasDiscardedData(pulse))
                 .toList();
-        if (!listed.isEmpty()) {
+        boolean isUnwilling = request == null && listed.stream().noneMatch(Succession::wantsToLead);
+        if (!listed.isEmpty() && !(isUnwilling && isLastPrimaryRunning())) {
+            if (isUnwilling && running.stream().noneMatch(Succession::wantsToLead)) {
+                return null;
+            }
             boolean complete = listed.size()
                     == lease.inSync().stream()
                             .filter(process -> !probes.wasRestarted(process))
@@ -174,8 +178,15 @@ final class Succession {
 
     /** Whether only an operator, or a process that comes back, can help. */
     boolean isStuck() {
-        return isPatienceOver()
-                && running.stream().noneMatch(pulse -> pulse.process().equals(lease.primary()));
+        return isPatienceOver() && !isLastPrimaryRunning();
+    }
+
+    private boolean isLastPrimaryRunning() {
+        return running.stream().anyMatch(pulse -> pulse.process().equals(lease.primary()));
+    }
+
+    private static boolean wantsToLead(Pulse pulse) {
+        return pulse.health().wantsToLead();
     }
 
     private Pulse preferred(List<Pulse> listed) {
@@ -186,7 +197,9 @@ final class Succession {
                 return pulse;
             }
         }
-        return Collections.max(able.isEmpty() ? listed : able);
+        Comparator<Pulse> byPriority = Comparator.comparing(Succession::wantsToLead)
+                .thenComparingInt(pulse -> -pulse.health().priority());
+        return Collections.max(able.isEmpty() ? listed : able, byPriority.thenComparing(Comparator.naturalOrder()));
     }
 
     /**

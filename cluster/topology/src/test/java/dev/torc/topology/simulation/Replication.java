@@ -75,6 +75,8 @@ final class Replication implements ShardControl {
     private List<String> required = List.of();
     private boolean held;
     private boolean diskIsFull;
+
+    int priority = Health.USUAL_PRIORITY;
     private long scriptStartNanos;
     private boolean isScriptStoppable;
     private long probeNanos;
@@ -255,7 +257,7 @@ final class Replication implements ShardControl {
     @Override
     public Health health() {
         long loaded = loadNanos == 0 ? 100 : (node.nanos() - startedNanos) * 100 / loadNanos;
-        return new Health((int) Math.min(100, loaded), !diskIsFull);
+        return new Health((int) Math.min(100, loaded), !diskIsFull, priority);
     }
 
     private void reset() {

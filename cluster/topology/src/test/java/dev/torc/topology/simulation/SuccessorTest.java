@@ -82,6 +82,37 @@ class SuccessorTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 200})
+    void theReplicaWithTheLowestPriorityAboveZeroIsPromoted(int other) {
+        for (int spared : List.of(0, 1)) {
+            play(2, (world, primary, replicas) -> {
+                world.running(replicas.get(spared)).replication.priority = other;
+                world.kill(primary);
+
+                world.awaitConfirmedWrite(5 * SECOND);
+                assertThat(world.primary(SHARD).id).isEqualTo(replicas.get(1 - spared));
+            });
+        }
+    }
+
+    @Test
+    void aReplicaOfPriorityZeroOnlyBringsItsWritesBackToThePrimary() {
+        play(1, (world, primary, replicas) -> {
+            world.running(replicas.getFirst()).replication.priority = 0;
+            world.kill(primary);
+            awaitReview(world);
+
+            world.restart(primary);
+            world.awaitConfirmedWrite(10 * SECOND);
+            world.await(
+                    "the return",
+                    30 * SECOND,
+                    () -> world.invariants.topology().shard(SHARD).primary().equals(primary));
+            assertThat(world.invariants.lostConfirmedWrites()).isZero();
+        });
+    }
+
     @Test
     void onlyFillsAreAcknowledgedDuringAStall() {
         play(1, (world, primary, replicas) -> {
