@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.ZoneId;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,7 @@ public final class Logging {
     private static final String OUTPUT = "output";
 
     private static final int QUEUED_LINES = 1_024;
+    private static final int FLOOD_SECONDS = 10;
     private static final ThreadLocal<Boolean> INCLUDED = new InheritableThreadLocal<>();
 
     private Logging() {}
@@ -170,6 +173,11 @@ public final class Logging {
         }
         appender.addFilter(denying(_ -> root.getLevel() == Level.OFF)); // also for libraries that have their own levels
         appender.addFilter(denying(event -> isFailedHandshake(event) || isLostLeader(event)));
+        appender.addFilter(new FloodFilter(
+                CompletableFuture.delayedExecutor(FLOOD_SECONDS, TimeUnit.SECONDS),
+                (lines, message) -> root.atLevel(
+                                org.slf4j.event.Level.valueOf(message.level().toString()))
+                        .log("Omitted {} more lines in {} s like: {}", lines, FLOOD_SECONDS, message.format())));
         appender.start();
         var before = root.getAppender(OUTPUT);
         root.addAppender(appender);
