@@ -195,6 +195,18 @@ class QueriesTest extends WithShop {
     }
 
     @Test
+    void integersNeverWrapAround() throws Exception {
+        String large = "(values (9000000000000000000), (9000000000000000000)) t(n)";
+        assertThat(shop.query("", "select sum(n) from " + large)).isEqualTo("18000000000000000000");
+        assertThat(shop.query("", "select max(s) from (select sum(n) over () s from " + large + ")"))
+                .isEqualTo("18000000000000000000");
+        for (String term : List.of("n + n", "n * 2", "-n - n")) {
+            assertThatThrownBy(() -> shop.query("", "select " + term + " from " + large))
+                    .hasMessageContaining("overflow");
+        }
+    }
+
+    @Test
     void wrongOptionsAndPasswordsAreRefused() {
         assertThatThrownBy(() -> shop.connect("?model=inline:{}")).hasMessageContaining("option model (expected");
         assertThatThrownBy(() -> shop.connect("?rate=0")).hasMessage("rate 0 (expected: 1 or more)");

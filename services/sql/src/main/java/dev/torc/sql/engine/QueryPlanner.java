@@ -31,6 +31,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParseException;
 import org.apache.calcite.sql.parser.SqlParser;
 import org.apache.calcite.sql.validate.SqlValidator;
+import org.apache.calcite.sql2rel.ConvertToChecked;
 import org.apache.calcite.sql2rel.SqlToRelConverter;
 import org.apache.calcite.tools.Program;
 import org.apache.calcite.tools.Programs;
@@ -111,6 +112,8 @@ final class QueryPlanner extends CalcitePrepareImpl {
         return Programs.sequence(
                 Programs.subQuery(DefaultRelMetadataProvider.INSTANCE),
                 (_, plan, _, _, _) -> StoredTexts.in(NumberTexts.in(plan)),
+                (_, plan, _, _, _) ->
+                        plan.accept(new ConvertToChecked(plan.getCluster().getRexBuilder(), true)),
                 Programs.decorrelate(),
                 Programs.of(
                         HepProgram.builder().addRuleCollection(downward).build(),

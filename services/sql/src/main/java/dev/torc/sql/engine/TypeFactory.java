@@ -50,7 +50,7 @@ final class TypeFactory extends JavaTypeFactoryImpl {
             @Override
             public RelDataType deriveSumType(RelDataTypeFactory types, RelDataType argument) {
                 return SqlTypeUtil.isIntType(argument)
-                        ? retyped(types, argument, SqlTypeName.BIGINT)
+                        ? retyped(types, argument, SqlTypeName.DECIMAL) // a BIGINT would overflow silently
                         : super.deriveSumType(types, argument);
             }
         });

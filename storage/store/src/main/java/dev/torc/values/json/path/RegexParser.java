@@ -7,6 +7,7 @@ import dev.torc.values.json.path.Condition.Relation;
 import dev.torc.values.json.path.Regex.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
@@ -25,7 +26,7 @@ final class RegexParser {
     private static final int MALFORMED_STEPS = 256;
 
     /** The letters of the flags. A flag's bit is its position here. The last two change no outcome of ours. */
-    private static final String FLAGS = "imsxUu";
+    private static final String FLAGS = "imsxRUu";
 
     /** A parsed part of the pattern. A repetition builds it several times. */
     private interface Part {
@@ -73,7 +74,7 @@ final class RegexParser {
         do {
             List<Part> parts = new ArrayList<>();
             while (hasMore() && !isAt("|") && !isAt(")")) {
-                parts.add(repeated(atom(nesting)));
+                parts.add(repeated(atom(nesting), nesting));
             }
             choices.add(sequence(parts));
         } while (take("|"));
@@ -97,11 +98,12 @@ final class RegexParser {
         };
     }
 
-    /** Reads the quantifier behind a part, if there is one. */
-    private Part repeated(Part part) {
+    /** Reads the quantifiers behind a part. Each repeats all that precedes it. */
+    private Part repeated(Part part, int nesting) {
         if (!hasMore() || "*+?{".indexOf(pattern.charAt(at)) < 0) {
             return part;
         }
+        checkNesting(nesting);
         int sign = next();
         int least = sign == '+' ? 1 : 0;
         int most = sign == '?' ? 1 : UNBOUNDED;
@@ -115,7 +117,7 @@ final class RegexParser {
         }
         // Whether a quantifier is lazy decides where a match ends, but not whether there is one.
         take("?");
-        return repetition(part, least, most);
+        return repeated(repetition(part, least, most), nesting + 1);
     }
 
     private Part repetition(Part part, int least, int most) {
@@ -144,8 +146,10 @@ final class RegexParser {
             case '[' -> characters(brackets());
             case '^' -> start(has('m'));
             case '$' -> end(has('m'));
-            case '.' ->
-                has('s') ? read(_ -> true) : read(c -> c != '\n' && (c != '\r' || relation == Relation.CONTAINS));
+            case '.' -> {
+                boolean readsReturn = relation == Relation.CONTAINS && !has('R');
+                yield has('s') ? read(_ -> true) : read(c -> c != '\n' && (c != '\r' || readsReturn));
+            }
             case '\\' -> anchorOrEscape();
             default -> has('i') ? characters(literal(sign)) : read(c -> c == sign);
         };
@@ -182,6 +186,9 @@ final class RegexParser {
             on &= !take("-");
             int flag = FLAGS.indexOf(next());
             require(flag >= 0);
+            if (!on && FLAGS.charAt(flag) == 'u') {
+                throw unsupported("the flag -u");
+            }
             flags = on ? flags | 1 << flag : flags & ~(1 << flag);
         }
     }
@@ -195,14 +202,19 @@ final class RegexParser {
         if ("bB<>".indexOf(sign) < 0) {
             return sign == 'A' ? start(false) : sign == 'z' ? end(false) : characters(escape(sign));
         }
+        String kind = sign == 'b' && (isAt("{s") || isAt("{e")) ? argument(0) : Character.toString(sign);
+        require(Set.of("b", "B", "<", ">", "start", "end", "start-half", "end-half")
+                .contains(kind));
         IntPredicate word = new CharacterClass("\\w", false, budget);
         return anchor((before, behind) -> {
             boolean wordBefore = before != EDGE && word.test(before);
             boolean wordBehind = behind != EDGE && word.test(behind);
-            return switch (sign) {
-                case 'b' -> wordBefore != wordBehind;
-                case 'B' -> wordBefore == wordBehind;
-                case '<' -> !wordBefore && wordBehind;
+            return switch (kind) {
+                case "b" -> wordBefore != wordBehind;
+                case "B" -> wordBefore == wordBehind;
+                case "<", "start" -> !wordBefore && wordBehind;
+                case "start-half" -> !wordBefore;
+                case "end-half" -> !wordBehind;
                 default -> wordBefore && !wordBehind;
             };
         });
@@ -216,7 +228,13 @@ final class RegexParser {
             case 'x', 'u', 'U' -> literal(Integer.parseInt(argument(sign == 'x' ? 2 : sign == 'u' ? 4 : 8), 16));
             case 'p', 'P' -> {
                 String property = argument(1);
-                yield "\\" + (char) sign + (property.contains("=") ? "{" : "{Is") + property + "}";
+                String source = "\\" + (char) sign + (property.contains("=") ? "{" : "{Is") + property + "}";
+                try {
+                    IntPredicate _ = new CharacterClass(source, false, budget);
+                } catch (IllegalArgumentException _) {
+                    throw unsupported("the property '" + property + "'"); // Rust knows more names than Java
+                }
+                yield source;
             }
             default -> {
                 require(!Character.isLetterOrDigit(sign));
@@ -277,7 +295,7 @@ final class RegexParser {
             case "alnum", "alpha", "blank", "cntrl", "digit", "graph", "lower", "print", "space", "upper", "xdigit" ->
                 "[\\p{" + name + "}&&\\p{ASCII}]";
             // Any other text could end the class early, and give the JDK a pattern that backtracks.
-            default -> throw new IllegalArgumentException("unknown name of a class");
+            default -> throw unsupported("the class [:" + name + ":]");
         };
     }
 
@@ -294,11 +312,15 @@ final class RegexParser {
     }
 
     private Part start(boolean ofLine) {
-        return anchor((before, _) -> before == EDGE || (ofLine && before == '\n'));
+        boolean knowsReturn = has('R');
+        return anchor((before, behind) ->
+                before == EDGE || ofLine && (before == '\n' || knowsReturn && before == '\r' && behind != '\n'));
     }
 
     private Part end(boolean ofLine) {
-        return anchor((_, behind) -> behind == EDGE || (ofLine && behind == '\n'));
+        boolean knowsReturn = has('R');
+        return anchor((before, behind) -> behind == EDGE
+                || ofLine && (knowsReturn ? behind == '\r' || behind == '\n' && before != '\r' : behind == '\n'));
     }
 
     private Part anchor(Regex.Anchor anchor) {
@@ -359,6 +381,11 @@ final class RegexParser {
         String text = pattern.substring(at, end);
         at = end + closing.length();
         return text;
+    }
+
+    /** Redis may accept such a pattern, so matching nothing would be a wrong answer. */
+    private static JsonException unsupported(String what) {
+        return new JsonException("regular expression with " + what + ", which Torc does not support");
     }
 
     private static void require(boolean wellFormed) {

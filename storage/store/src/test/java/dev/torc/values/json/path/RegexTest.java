@@ -85,12 +85,23 @@ class RegexTest {
                         "(?=a)",
                         "(?<!b)a",
                         "(?q)a",
-                        "a|\\p{None}",
-                        "a|[[:L}]](|)(|)[[\\p{L:]]",
                         "a|\\x{110000}",
                         "a|[b-a]",
                         "a|\\u1"))
                 .noneMatch(pattern -> contains("aaa", pattern));
+    }
+
+    @Test
+    void whatRedisAcceptsIsAnsweredOrRefused() {
+        check("(?R)^al", "alice", "sal");
+        check("(?mR)^b$", "a\r\nb\r\n", "a\r\nbc");
+        check("(?R)a.", "ab", "a\r");
+        check("^a{2}{2}$", "aaaa", "aa");
+        check("\\b{start}al\\b{end-half}", "an al", "pal");
+        for (String pattern :
+                List.of("a|\\p{None}", "a|[[:L}]](|)(|)[[\\p{L:]]", "(?-u)\\w", "a" + "*".repeat(10_000))) {
+            assertThatThrownBy(() -> contains("aaa", pattern)).isInstanceOf(JsonException.class);
+        }
     }
 
     @Test
