@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +57,7 @@ public final class S3Store implements ObjectStore {
     }
 
     static S3Store open(String bucket, String folder) throws IOException {
-        URI endpoint = ENDPOINTS.stream()
-                .map(System::getenv)
-                .filter(value -> value != null && !value.isEmpty())
-                .findFirst()
-                .map(URI::create)
-                .orElse(null);
+        URI endpoint = endpoint(System.getenv());
         boolean hasRegion = System.getenv("AWS_REGION") != null || endpoint == null;
         AwsCredentialsProvider credentials =
                 DefaultCredentialsProvider.builder().build();
@@ -69,6 +66,27 @@ public final class S3Store implements ObjectStore {
         } catch (SdkException e) {
             throw new IOException("s3://" + bucket + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Returns null for AWS. */
+    static @Nullable URI endpoint(Map<String, String> environment) throws IOException {
+        for (String variable : ENDPOINTS) {
+            String value = environment.getOrDefault(variable, "").strip();
+            if (!value.isEmpty()) {
+                String problem = variable + " " + value + " (expected: http://HOST[:PORT] or https://HOST[:PORT])";
+                try {
+                    URI endpoint = new URI(value);
+                    if (endpoint.getHost() == null
+                            || !String.valueOf(endpoint.getScheme()).matches("(?i)https?")) {
+                        throw new IOException(problem);
+                    }
+                    return endpoint;
+                } catch (URISyntaxException e) {
+                    throw new IOException(problem, e);
+                }
+            }
+        }
+        return null;
     }
 
     /**

@@ -128,8 +128,7 @@ public final class AdminServer implements AutoCloseable {
                 String asked = exchange.getRequestURI().getPath();
                 if (!asked.equals(path) && !path.equals("/")) {
                     answer(exchange, NOT_FOUND, TEXT_TYPE, "no such page\n");
-                } else if (!exchange.getRequestMethod().equals("GET")
-                        && !exchange.getRequestMethod().equals("HEAD")) {
+                } else if (!allows(exchange.getRequestMethod(), path)) {
                     answer(exchange, METHOD_NOT_ALLOWED, TEXT_TYPE, "only GET\n");
                 } else {
                     page.handle(exchange);
@@ -139,6 +138,11 @@ public final class AdminServer implements AutoCloseable {
                 throw e;
             }
         });
+    }
+
+    /** HAProxy's health checks use OPTIONS by default. */
+    private static boolean allows(String method, String path) {
+        return method.equals("GET") || method.equals("HEAD") || method.equals("OPTIONS") && path.startsWith("/health/");
     }
 
     private static void answer(HttpExchange exchange, int status, String type, String text) throws IOException {

@@ -174,6 +174,21 @@ class AdminServerTest {
     }
 
     @Test
+    void healthPathsAnswerHaproxysDefaultMethod() throws Exception {
+        URI uri = URI.create("http://127.0.0.1:" + admin.port() + "/health/ready");
+        HttpRequest options = HttpRequest.newBuilder(uri)
+                .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(http.send(options, BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(200);
+            ready = false;
+            assertThat(http.send(options, BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(503);
+        }
+    }
+
+    @Test
     void otherPagesAreNotFound() throws Exception {
         assertThat(get("/").statusCode()).isEqualTo(404);
         assertThat(get("/metrics/more").statusCode()).isEqualTo(404);
