@@ -10,11 +10,15 @@ import dev.torc.terminal.Quantity;
 record MemoryPlan(UpOptions options) {
     private static final long MB = 1 << 20;
 
-    /** The supervisor's and the node's JVMs under load, with the files that they share counted once. */
-    private static final long JVMS_BYTES = 332 * MB;
+    /** The JVMs with their smallest heaps full, and the files that they share counted once. */
+    private static final long JVMS_BYTES = 380 * MB;
 
-    /** A proxy inside the node gets this for its buffers, so the room for data is the same either way. */
-    private static final long PROXY_JVM_BYTES = 48 * MB;
+    /** Without clients, the heaps stay nearly empty. */
+    private static final long REPLAY_JVMS_BYTES = 332 * MB;
+
+    private static final long NODE_HEAP_BYTES_MIN = 128 * MB;
+    private static final long NODE_HEAP_BYTES_MAX = 512 * MB;
+    private static final long PROXY_BYTES_MIN = 64 * MB;
 
     private static final long MIN_MEMORY_BYTES = 900 * MB;
 
@@ -24,8 +28,21 @@ record MemoryPlan(UpOptions options) {
     private static final long YOUNG_BYTES_PER_CORE = 8 * MB;
 
     /** Returns what the launcher cannot choose, because it does not know {@code --memory}. */
-    String nodeJavaOptions() {
-        return memoryBytes() <= SMALL_MEMORY_BYTES ? "-Xmn8m" : "";
+    String javaOptions(Part part) {
+        long heapBytes = heapBytes();
+        if (!options.proxyNeeds().hostsSessions()) {
+            heapBytes = part == Part.PROXY ? heapBytes / 4 : heapBytes / 4 * 3;
+        }
+        return "-Xmx" + heapBytes / MB + "m" + (memoryBytes() <= SMALL_MEMORY_BYTES ? " -Xmn8m" : "");
+    }
+
+    /** Beyond its minimum, the heap gets half of what more memory adds for the proxy, and all that the data leaves. */
+    private long heapBytes() {
+        Settings settings = sizedSettings();
+        long dataBytes = settings.memory.maxMemory.longValue();
+        long unusedBytes = memoryBytes() - reservedBytes(settings) - youngBytes() - dataBytes - dataBytes / 5;
+        long oldBytes = NODE_HEAP_BYTES_MIN + proxyShareBytes() - proxyBytes() + Math.max(0, unusedBytes);
+        return youngBytes() + Math.min(oldBytes, NODE_HEAP_BYTES_MAX + 3 * youngBytes());
     }
 
     /** Returns the node's settings, with a default {@code maxmemory} of what all other uses leave. */
@@ -41,14 +58,21 @@ record MemoryPlan(UpOptions options) {
         } catch (SettingsException e) {
             throw new IllegalArgumentException("--node: " + e.getMessage(), e);
         }
-        int cores = Runtime.getRuntime().availableProcessors();
-        long youngBytes =
-                memoryBytes() <= SMALL_MEMORY_BYTES ? 0 : Math.min(cores * YOUNG_BYTES_PER_CORE, memoryBytes() / 32);
-        long bufferBytes = proxyTotalBytes()
+        new MemoryNeed(settings, Runtime.getRuntime().availableProcessors(), youngBytes())
+                .leaveForData(memoryBytes(), reservedBytes(settings));
+        return settings;
+    }
+
+    private long reservedBytes(Settings settings) {
+        return JVMS_BYTES
+                + proxyShareBytes()
                 + settings.network.networkMemory.longValue()
                 + 2 * settings.replication.backlogSize.longValue();
-        new MemoryNeed(settings, cores, youngBytes).leaveForData(memoryBytes(), JVMS_BYTES + bufferBytes);
-        return settings;
+    }
+
+    private long youngBytes() {
+        int cores = Runtime.getRuntime().availableProcessors();
+        return memoryBytes() <= SMALL_MEMORY_BYTES ? 0 : Math.min(cores * YOUNG_BYTES_PER_CORE, memoryBytes() / 32);
     }
 
     /**
@@ -62,7 +86,7 @@ record MemoryPlan(UpOptions options) {
 
     /** Returns the memory for data while an AOF is replayed, before the other processes start. */
     long replayBytes() {
-        return memoryBytes() - JVMS_BYTES;
+        return memoryBytes() - REPLAY_JVMS_BYTES;
     }
 
     private long memoryBytes() {
@@ -70,10 +94,10 @@ record MemoryPlan(UpOptions options) {
     }
 
     long proxyBytes() {
-        return proxyTotalBytes() - (options.proxyNeeds().hostsSessions() ? 0 : PROXY_JVM_BYTES);
+        return (PROXY_BYTES_MIN + proxyShareBytes()) / 2;
     }
 
-    private long proxyTotalBytes() {
-        return PROXY_JVM_BYTES + Math.clamp(memoryBytes() / 16, 64 * MB, 512 * MB);
+    private long proxyShareBytes() {
+        return Math.clamp(memoryBytes() / 16, PROXY_BYTES_MIN, 512 * MB);
     }
 }

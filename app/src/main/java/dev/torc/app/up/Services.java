@@ -154,13 +154,11 @@ final class Services implements AutoCloseable {
         ProcessBuilder builder = launcher(command);
         new AddressFile(directory.addresses()).passTo(builder);
         builder.environment().put(PeerTlsMode.VARIABLE, directory.peerTls().toString());
-        if (part == Part.NODE) {
-            builder.environment()
-                    .merge(
-                            "TORC_JAVA_OPTS",
-                            new MemoryPlan(configuration.options()).nodeJavaOptions(),
-                            (users, own) -> own + " " + users);
-        }
+        builder.environment()
+                .merge(
+                        "TORC_JAVA_OPTS",
+                        new MemoryPlan(configuration.options()).javaOptions(part),
+                        (users, own) -> own + " " + users);
         return configuration.options().isVerbose ? builder : Lifeline.attachQuiet(builder);
     }
 

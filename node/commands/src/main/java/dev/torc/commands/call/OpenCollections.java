@@ -1,5 +1,6 @@
 package dev.torc.commands.call;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Keyspace;
@@ -13,6 +14,8 @@ import java.util.List;
 final class OpenCollections {
     /** How many objects are kept after a command with very many keys. */
     private static final int KEPT = 16;
+
+    private static final int EDITOR_BYTES = 1_400;
 
     private final Keyspace keyspace;
     private final List<CollectionEditor> editors = new ArrayList<>();
@@ -28,6 +31,7 @@ final class OpenCollections {
 
     Collection open(int db, Key key, int type, long record, long plain, long nowMs) {
         if (open == editors.size()) {
+            SharedHeap.PROCESS.countItem(open + 1, EDITOR_BYTES);
             editors.add(new CollectionEditor(keyspace));
         }
         return editors.get(open++).open(db, key, type, record, plain, nowMs);

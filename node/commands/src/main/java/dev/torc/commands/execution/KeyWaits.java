@@ -20,6 +20,7 @@ import dev.torc.commands.feature.blocking.Outcome;
 import dev.torc.commands.feature.blocking.ValueLoader;
 import dev.torc.commands.feature.blocking.WaitQueue;
 import dev.torc.commands.feature.quota.FairShare;
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
@@ -39,6 +40,9 @@ public final class KeyWaits implements KeyWaiting {
 
     /** Stands for no timeout: 73 years, so that differences of such times do not overflow. */
     private static final long NEVER_NS = Long.MAX_VALUE / 4;
+
+    /** What the first waiter for a key adds to the heap, beyond its {@link KeyNameBudget}. */
+    private static final long QUEUE_BYTES = 450;
 
     private final ServerState server;
 
@@ -75,6 +79,7 @@ public final class KeyWaits implements KeyWaiting {
         for (int i = firstKey; i < firstKey + keys; i++) {
             heapBytes += KeyNameBudget.bytesOf(call.length(i));
         }
+        SharedHeap.PROCESS.require(heapBytes + keys * QUEUE_BYTES, 0);
         FairShare.Claim claim = share.claim(
                 QuotaOwner.of(client), () -> client.connection().onLoop(() -> BlockedCommand.endIfLost(client)));
         if (!claim.take(heapBytes)) {
