@@ -6,6 +6,7 @@ import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.commands.call.environment.PrimaryRead;
 import dev.torc.commands.call.environment.ReplicaMiss;
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.call.environment.Successors;
@@ -30,6 +31,7 @@ import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.MissLink;
 import dev.torc.replication.replica.PrimaryLink;
+import dev.torc.replication.replica.ReadLinks;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TaskThread;
@@ -53,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link RestartedPrimary}: fetches what a crash has lost from a replica
  *   <li>{@link NearCaches}: clients that cache keys hear what they have missed
  *   <li>{@link MissLink}: the primary learns of a replica's misses of shielded keys
+ *   <li>{@link ReadLinks}: the primary answers the reads that a replica cannot
  *   <li>{@link ToolFeeds}: backups and sync read the data and its changes
  *   <li>{@link ShardCommands}: what concerns all shards of a cluster
  *   <li>{@link MessageLinks}: what is published elsewhere reaches this server's clients
@@ -91,6 +94,7 @@ public final class ReplicationNode implements ServerReplication {
     private final ToolFeeds tools;
     private final ShardCommands shards;
     private final MissLink misses;
+    private final ReadLinks reads;
 
     /** The role that a cluster sets, or null outside of a cluster. */
     private volatile @Nullable ClusterRole clusterRole;
@@ -122,6 +126,7 @@ public final class ReplicationNode implements ServerReplication {
         this.messages = new MessageLinks(server, connector);
         this.shards = new ShardCommands(server, new LoopConnector(torc, connector));
         this.misses = new MissLink(server, connector, figures::primary);
+        this.reads = new ReadLinks(server, connector, figures::primary);
         this.nearCaches = new NearCaches(server, log, thread, postponed, this::leads);
         this.tools = new ToolFeeds(server, log, this::leads);
     }
@@ -193,6 +198,7 @@ public final class ReplicationNode implements ServerReplication {
         messages.close();
         shards.close();
         misses.close();
+        reads.close();
         nearCaches.close();
         tools.close();
         connectedReplicas.close();
@@ -581,6 +587,11 @@ public final class ReplicationNode implements ServerReplication {
     @Override
     public CompletableFuture<?> tellPrimary(List<ReplicaMiss> ofTurn) {
         return misses.tell(ofTurn);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> askPrimary(PrimaryRead read) {
+        return reads.ask(read);
     }
 
     @Override

@@ -148,6 +148,11 @@ public final class CommandRegistry {
         return script == null ? null : script.flags(call);
     }
 
+    /** See {@link ScriptHandler#writesUndeclared}. */
+    public boolean writesUndeclared(Call call) {
+        return scripts[call.spec().index()] instanceof ScriptHandler script && script.writesUndeclared(call);
+    }
+
     /** Whether the command may change keys, by itself or by commands that it runs. */
     public boolean mayWrite(CommandSpec spec) {
         return writes[spec.index()];

@@ -13,4 +13,9 @@ public interface ScriptHandler extends CommandHandler {
 
     /** Returns the flags that the call's script declares, or null if it has no declaration or does not exist. */
     @Nullable Set<ScriptFlag> flags(Call call);
+
+    /** Whether the call's script declares no flags, and may write. */
+    default boolean writesUndeclared(Call call) {
+        return false;
+    }
 }

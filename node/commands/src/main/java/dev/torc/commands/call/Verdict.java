@@ -24,8 +24,13 @@ public sealed interface Verdict {
      * The command must not run. Nothing has been replied yet.
      *
      * @param isRouting whether cluster clients act on the error, as on MOVED, so that EXEC must reply with it unchanged
+     * @param isForwardable whether the error is only for a replica that cannot have its primary answer instead
      */
-    record Refuse(String error, boolean isRouting) implements Verdict {}
+    record Refuse(String error, boolean isRouting, boolean isForwardable) implements Verdict {
+        public Refuse(String error, boolean isRouting) {
+            this(error, isRouting, false);
+        }
+    }
 
     static Verdict refuse(String error) {
         return new Refuse(error, false);

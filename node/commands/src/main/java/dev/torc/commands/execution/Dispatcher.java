@@ -191,6 +191,10 @@ public final class Dispatcher {
 
     /** Returns false if the client gets no error, because its session will retry the command. */
     private boolean refuse(Client client, Verdict.Refuse refusal) {
+        if (refusal.isForwardable() && execution.forwarded().answer()) {
+            fastPath.close();
+            return !client.postponed();
+        }
         if (!(client.hosted() instanceof HostedClient hosted)) {
             replyWith(client, refusal);
         } else if (ErrorKind.of(refusal.error()).isHiddenByProxy() && hosted.retryLater()) {

@@ -82,6 +82,7 @@ final class Execution {
     private final DeclaredChanges declared;
     private final OutdatedKeys outdated;
     private final LeasedReads leased;
+    private final ForwardedReads forwarded;
     private final Shield shield;
     private final DroppedKeys dropped;
     private final OtherWrites otherWrites = new OtherWrites();
@@ -113,6 +114,8 @@ final class Execution {
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.outdated = new OutdatedKeys(call);
         this.leased = LeasedReads.of(call);
+        this.forwarded = new ForwardedReads(call);
+        leased.forwardBy(forwarded::answer);
         this.shield = Shield.of(server); // puts the rules of the settings in force
         this.dropped = DroppedKeys.of(call);
         this.written = TurnWrites.of(call);
@@ -619,6 +622,10 @@ final class Execution {
     }
 
     /** Runs a handler under its locks, and announces its changes if somebody observes keys. */
+    ForwardedReads forwarded() {
+        return forwarded;
+    }
+
     private void invoke(CommandHandler handler) {
         if (CheckedMode.ON) {
             KeyGuard outer = KeyGuard.replace(CheckedKeys.of(call));

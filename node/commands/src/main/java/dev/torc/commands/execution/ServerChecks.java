@@ -10,6 +10,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.protocol.reply.Errors;
 import java.util.Objects;
 import java.util.Set;
@@ -64,10 +65,19 @@ final class ServerChecks {
         if (error == null) {
             error = server.replication().refusal(spec, call.nowMs());
         }
+        if (error == null && server.cluster() != null && server.commands().writesUndeclared(call)) {
+            error = outageOfWrites(call);
+        }
         if (error == null && !spec.isLoading() && server.persistence().loading() != null) {
             error = Errors.LOADING.text();
         }
         return error == null ? Verdict.RUN_REPEATS : refuseUnlessFailingOver(call, context, error);
+    }
+
+    /** Refuses a script before it starts, because nobody can retry it after an error halfway through. */
+    private @Nullable String outageOfWrites(Call call) {
+        String error = anyWrite == null ? null : server.replication().refusal(anyWrite, call.nowMs());
+        return error != null && ErrorKind.of(error) == ErrorKind.UNAVAILABLE ? error : null;
     }
 
     private CommandSpec resembledByScript(Call call) {

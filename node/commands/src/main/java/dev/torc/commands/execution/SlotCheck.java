@@ -91,6 +91,12 @@ final class SlotCheck implements AdmissionCheck {
             view = cluster.view();
             verdict = locate(view, hash);
         }
+        if (context == Context.COMMAND
+                && call.client().transaction() != null
+                && verdict instanceof Verdict.Refuse refusal
+                && refusal.isForwardable()) {
+            return Verdict.RUN; // EXEC forwards the whole transaction
+        }
         if (context == Context.QUEUED) {
             return verdict instanceof Verdict.Run && !sharesSlot(view, hash) ? CROSS_SLOT : verdict;
         }
@@ -268,23 +274,26 @@ final class SlotCheck implements AdmissionCheck {
         if (view.leads(slot)) {
             return Verdict.RUN;
         }
+        boolean isForwardable = false;
         if (readsAtReplica) {
             LeasedReads leased = LeasedReads.of(call);
             boolean isTooOld = call.server().replication().isTooOldForReads(slot, call.nowMs());
-            boolean mayAsk = call.spec().isReadonly() && call.client().transaction() == null;
-            if (mayAsk && leased.isOutOfService(isTooOld)) {
-                return refuse(leased.redirect(view, slot));
-            }
-            if (!isTooOld && leased.admits()) {
+            boolean isOut = leased.isOutOfService(isTooOld);
+            if (!isOut && !isTooOld && leased.admits()) {
                 return Verdict.RUN;
             }
-            if (!isTooOld && mayAsk) {
-                return refuse(leased.redirect(view, slot));
+            isForwardable = (isOut || !isTooOld) && ForwardedReads.suits(call.client(), call.spec());
+            if ((isOut || !isTooOld)
+                    && call.spec().isReadonly()
+                    && call.client().transaction() == null) {
+                return new Verdict.Refuse(leased.redirect(view, slot), true, isForwardable);
             }
         }
-        handOvers.redirected(call.client(), view);
+        if (!isForwardable) {
+            handOvers.redirected(call.client(), view);
+        }
         ClusterEndpoints endpoints = new ClusterEndpoints(settings, call.client());
-        return refuse(Errors.moved(slot, endpoints.redirectTo(shard.primary())));
+        return new Verdict.Refuse(Errors.moved(slot, endpoints.redirectTo(shard.primary())), true, isForwardable);
     }
 
     private static Verdict refuse(String error) {

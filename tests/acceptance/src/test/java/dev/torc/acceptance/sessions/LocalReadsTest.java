@@ -422,13 +422,50 @@ class LocalReadsTest {
                 "HVALS h",
                 "TOUCH k"
             })
-    void aReadThatOnlyThePrimaryCanAnswerGetsAsk(String command) {
-        assertThat(say(replica, command)).startsWith("-ASK ");
+    void aReplicaFetchesWhatOnlyThePrimaryCanAnswer(String command) {
+        say(primary, "DEL h k; HSET h f v; SET k 1");
+
+        assertThat(say(replica, command)).isEqualTo(say(primary, command)).doesNotContain("-ASK");
     }
 
     @Test
-    void redirectsForDifferentSlotsOfAShardAreIdentical() {
-        assertThat(say(replica, "HVALS a")).startsWith("-ASK ").isEqualTo(say(replica, "HVALS b"));
+    void aReplicaFetchesTransactionsAndScriptsWithTheClientsState() {
+        say(primary, "SELECT 2; DEL t; HSET t f v; ACL SETUSER narrow on nopass ~t +@all");
+        say(replica, "HELLO 3 AUTH narrow any; SELECT 2");
+
+        assertThat(say(replica, "MULTI; HGETALL t; PING; EXEC; HLEN t"))
+                .isEqualTo("+OK +QUEUED +QUEUED *2 %1 $1 f $1 v +PONG :1");
+        String sha1 = replica.call("SCRIPT", "LOAD", "return redis.call('hget', ARGV[1], 'f')")
+                .text();
+        assertThat(say(replica, "EVALSHA " + sha1 + " 1 t t")).isEqualTo("$1 v");
+        assertThat(say(replica, "EVALSHA " + sha1 + " 1 t other")).contains("key");
+        assertThat(replica.call("EVAL", "return redis.call('del', KEYS[1])", "1", "t")
+                        .text())
+                .startsWith("MOVED ");
+        assertThat(say(replica, "MULTI; HLEN t; SELECT 0; EXEC; HLEN t"))
+                .contains("-MOVED ")
+                .endsWith(":1");
+    }
+
+    @Test
+    void aTrackingClientDoesNotKeepAFetchedValue() {
+        say(primary, "DEL h; HSET h f v");
+        say(replica, "HELLO 3; CLIENT TRACKING ON");
+
+        assertThat(say(replica, "HKEYS h") + read(replica, 1))
+                .startsWith("*1 $1 f")
+                .contains("invalidate");
+    }
+
+    @Test
+    void redirectsForDifferentSlotsOfAShardAreIdentical() throws IOException {
+        cluster.primary().network().pause();
+        try {
+            assertThat(say(replica, "HVALS a")).startsWith("-ASK ").isEqualTo(say(replica, "HVALS b"));
+        } finally {
+            cluster.primary().network().resume();
+        }
+        cluster.failOver();
     }
 
     @Test
@@ -442,11 +479,13 @@ class LocalReadsTest {
     }
 
     @Test
-    void aToolCanOptOutOfRedirects() {
-        assertThat(say(replica, "CLIENT CAPA stale-reads; HKEYS h; MULTI; HLEN h; EXEC"))
+    void aToolCanOptOutOfLoadingThePrimary() {
+        long before = count("local_reads_unsupported");
+        assertThat(say(replica, "CLIENT CAPA stale-reads; HKEYS none; MULTI; HLEN none; EXEC"))
                 .isEqualTo("+OK *0 +OK +QUEUED *1 :0");
-        assertThat(say(replica, "RESET; AUTH " + SessionCluster.ADMIN_PASSWORD + "; READONLY; HKEYS h"))
-                .contains("-ASK ");
+        assertThat(count("local_reads_unsupported")).isEqualTo(before);
+        say(replica, "RESET; AUTH " + SessionCluster.ADMIN_PASSWORD + "; READONLY; HKEYS none");
+        assertThat(count("local_reads_unsupported")).isEqualTo(before + 1);
     }
 
     @Test

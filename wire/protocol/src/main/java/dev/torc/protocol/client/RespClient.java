@@ -1,9 +1,12 @@
 package dev.torc.protocol.client;
 
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -12,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,6 +231,36 @@ public final class RespClient implements AutoCloseable {
         }
         owed = Math.max(0, owed - 1);
         return (char) first + reader.line();
+    }
+
+    /**
+     * Returns the next reply as the server has sent it. No other may be under way.
+     *
+     * @param onGrowth is told the size of each larger buffer in advance, and may throw
+     */
+    public byte[] receiveEncoded(LongConsumer onGrowth) throws IOException {
+        InputStream from = input();
+        ReplyScanner scanner = new ReplyScanner();
+        byte[] reply = new byte[256];
+        int length = 0;
+        while (!scanner.isComplete()) {
+            if (length == reply.length) {
+                if (length > REPLY_MAX / 2) {
+                    throw new MalformedReplyException("a reply of more than " + length + " bytes");
+                }
+                onGrowth.accept(2L * length);
+                reply = Arrays.copyOf(reply, 2 * length);
+            }
+            int read = from.read(reply, length, reply.length - length);
+            if (read < 0) {
+                throw new EOFException("the server closed the connection");
+            }
+            try (NativeBuffer piece = NativeBuffer.confined(read)) {
+                Memory.copy(reply, length, piece.address(), read);
+                length += scanner.scan(piece.address(), read);
+            }
+        }
+        return Arrays.copyOf(reply, length);
     }
 
     /**

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * it for CLIENT LIST, and may see slightly old values.
  */
 public final class Client {
+    private static final int READS = 1;
+    private static final int OTHERS = 2;
+
     /** The mode that CLIENT REPLY sets. */
     public enum ReplyMode {
         ON,
@@ -69,6 +72,7 @@ public final class Client {
     private int fetches;
     private long lastWrite;
     private @Nullable CommandSpec lastCommand;
+    private int sentKinds;
     private @Nullable Transaction transaction;
     private boolean inExec;
     private volatile @Nullable PendingCommand blocked;
@@ -408,6 +412,14 @@ public final class Client {
     /** Notes a command before it runs, so that CLIENT LIST shows itself. */
     public void sent(@Nullable CommandSpec command) {
         lastCommand = command;
+        sentKinds |= command != null && command.isReadonly() ? READS : OTHERS;
+    }
+
+    /** Returns whether it has sent commands since the last call, all of them reads. */
+    public boolean takeOnlyReads() {
+        boolean onlyReads = sentKinds == READS;
+        sentKinds = 0;
+        return onlyReads;
     }
 
     public void ran(long nowMs) {

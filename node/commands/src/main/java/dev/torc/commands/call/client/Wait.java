@@ -155,7 +155,7 @@ public final class Wait<T> {
     }
 
     /** Drops the command if its client closes its side of the connection. Otherwise that client still gets a reply. */
-    Wait<T> endOnHangUp() {
+    public Wait<T> endOnHangUp() {
         endsOnHangUp = true;
         return this;
     }

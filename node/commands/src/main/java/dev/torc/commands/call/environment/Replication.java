@@ -222,6 +222,11 @@ public interface Replication {
         return CompletableFuture.completedFuture(false);
     }
 
+    /** Has this replica's primary answer a read, with a reply in RESP. Cancelling the result abandons the read. */
+    default CompletableFuture<byte[]> askPrimary(PrimaryRead read) {
+        return CompletableFuture.failedFuture(new IllegalStateException("this server has no primary"));
+    }
+
     AllShards allShards();
 
     /** Returns which keys have changed since a position, for clients with near caches. */

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class LeasedReads {
     private static final StateKey<Call, LeasedReads> KEY = new StateKey<>(LeasedReads::new);
 
+    /** The topic of a {@link Wait} for the primary's reply. */
+    public static final Object FORWARDED = new Object();
+
     /** A commit takes one round trip, unless another replica has failed. */
     private static final long WAIT_MS = 20;
 
@@ -44,6 +47,7 @@ public final class LeasedReads {
     private BiPredicate<Call, Key> isShielded = (_, _) -> false;
     private Outcome portOutcome = Outcome.UNSUPPORTED;
     private long neededPosition;
+    private BooleanSupplier forward = () -> false;
 
     private LeasedReads(Call call) {
         this.call = call;
@@ -66,6 +70,22 @@ public final class LeasedReads {
         isShielded = needsShield;
     }
 
+    /** Sets what has the primary answer the call's read, and returns false if that fails. */
+    public void forwardBy(BooleanSupplier forwarder) {
+        forward = forwarder;
+    }
+
+    private boolean isForwarded() {
+        return Wait.find(call.client(), FORWARDED) != null;
+    }
+
+    /** Counts a read once, although a forwarded one is checked again when its reply arrives. */
+    private void count(Outcome outcome) {
+        if (!isForwarded()) {
+            reads.counter(outcome).increment();
+        }
+    }
+
     /** Returns the decision about the proxy's last read, which is not counted yet. */
     public Outcome takePortOutcome() {
         Outcome outcome = portOutcome;
@@ -79,7 +99,7 @@ public final class LeasedReads {
         if (!needsLease(client) || client.transaction() == null && !client.inExec() && isSupported()) {
             return true;
         }
-        reads.counter(Outcome.UNSUPPORTED).increment();
+        count(Outcome.UNSUPPORTED);
         return false;
     }
 
@@ -93,7 +113,7 @@ public final class LeasedReads {
                 && (isTooOld || reads.copy() == null || server.replication().isLoading())
                 && !ProxyConnections.includes(client);
         if (isOut) {
-            reads.counter(Outcome.NO_LEASE).increment();
+            count(Outcome.NO_LEASE);
         }
         return isOut;
     }
@@ -107,7 +127,7 @@ public final class LeasedReads {
         return LocalReads.supports(call.spec()) && (locking == Locking.KEY || locking == Locking.KEYS);
     }
 
-    /** Returns whether a READONLY client's command may run under its locks. If not, it is redirected or postponed. */
+    /** Returns whether a READONLY client's command may run under its locks. If not, it is answered or postponed. */
     public boolean mayRun() {
         Client client = call.client();
         boolean isOfPort = client.equals(portClient);
@@ -129,6 +149,10 @@ public final class LeasedReads {
                 || call.keys().count() == 0) {
             return true;
         }
+        if (isForwarded()) {
+            leaveToPrimary(view);
+            return false;
+        }
         // A proxy that has not heard of the setting may have sent this read past its client's write.
         Outcome outcome = ProxyConnections.isOutdated(server, client) ? Outcome.ORDERED : decide(view, copy, false);
         Wait<Integer> last = Wait.find(client, this);
@@ -142,9 +166,15 @@ public final class LeasedReads {
                     .increment();
         }
         if (outcome != Outcome.SERVED) {
-            call.reply().error(redirect(view, homeOf(call.key(call.keys().position(0), key))));
+            leaveToPrimary(view);
         }
         return outcome == Outcome.SERVED;
+    }
+
+    private void leaveToPrimary(ClusterView view) {
+        if (!forward.getAsBoolean()) {
+            call.reply().error(redirect(view, homeOf(call.key(call.keys().position(0), key))));
+        }
     }
 
     private Outcome decide(ClusterView view, @Nullable LeasedCopy copy, boolean isOfPort) {

@@ -46,6 +46,14 @@ enum Evaluation implements ScriptHandler {
     }
 
     @Override
+    public boolean writesUndeclared(Call call) {
+        return !call.spec().isReadonly()
+                && findIfValid(call) instanceof Script script
+                && script.flags() == null
+                && script.mayWrite();
+    }
+
+    @Override
     public void run(Call call) {
         DebugRequest.refuseScript(call.client());
         if (this == BY_DIGEST && call.length(1) != SHA1_LENGTH) {

@@ -246,14 +246,14 @@ final class KeyUse {
     }
 
     /** {@code redis.call} or {@code redis.pcall} */
-    private static boolean isCall(Expression function) {
+    static boolean isCall(Expression function) {
         String name = function instanceof Expression.Index index && isRedis(index.object())
                 ? constantText(index.key())
                 : null;
         return "call".equals(name) || "pcall".equals(name);
     }
 
-    private static @Nullable String constantText(Expression expression) {
+    static @Nullable String constantText(Expression expression) {
         return expression instanceof Expression.Constant constant && constant.value() instanceof LuaString text
                 ? text.toString()
                 : null;

@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param source the text as it was sent
  * @param flags the flags in the first line; null if the script has no such line
  * @param keepsToKeys whether the text shows that all keys come from {@code KEYS}
+ * @param mayWrite false if the text shows that it calls no write
  */
 record Script(
         String sha1,
         LuaString source,
         Chunk chunk,
         @Nullable Set<ScriptFlag> flags,
-        boolean keepsToKeys) {
+        boolean keepsToKeys,
+        boolean mayWrite) {
 
     /** @throws CommandException if the script is invalid */
     static Script compile(LuaString source, CommandRegistry commands) {
@@ -43,15 +45,22 @@ record Script(
         }
         Chunk chunk;
         boolean[] keepsToKeys = {false};
+        boolean[] mayWrite = {true};
         try {
-            chunk = Chunk.compile(
-                    ScriptKind.SCRIPT.chunkName(),
-                    body,
-                    tree -> keepsToKeys[0] = new KeyUse(commands, tree).scriptKeepsToKeys());
+            chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body, tree -> {
+                keepsToKeys[0] = new KeyUse(commands, tree).scriptKeepsToKeys();
+                mayWrite[0] = WriteUse.mayWrite(commands, tree);
+            });
         } catch (LuaError e) {
             throw new CommandException("ERR Error compiling script (new function): " + e.getMessage());
         }
-        return new Script(Digests.hex("SHA-1", source.bytes()), source, chunk, declares ? flags : null, keepsToKeys[0]);
+        return new Script(
+                Digests.hex("SHA-1", source.bytes()),
+                source,
+                chunk,
+                declares ? flags : null,
+                keepsToKeys[0],
+                mayWrite[0]);
     }
 
     private static void addFlags(String option, Set<ScriptFlag> to) {

@@ -140,6 +140,11 @@ public final class ScriptCache {
         return entry;
     }
 
+    /** Returns the text of the script with this digest, or null. */
+    public byte @Nullable [] source(String sha1) {
+        return find(sha1) instanceof Entry entry ? entry.use().source().bytes() : null;
+    }
+
     private synchronized void offer(Entry entry) {
         if (entry.offered == 0) {
             entry.offered = ++offers;

@@ -360,6 +360,11 @@ public final class Tracking {
         broadcasts.tell(changed, this::send);
     }
 
+    /** Tells one client not to keep a key that it has just read, because its changes will not be announced. */
+    public void disown(Client client, byte[] key) {
+        send(client, new PushText().array(1).bulk(key).toBytes());
+    }
+
     /** Tells all clients to forget all keys. */
     public void invalidateAll() {
         clients.all().forEach(this::invalidateAll);

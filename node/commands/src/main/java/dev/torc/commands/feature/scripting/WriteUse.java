@@ -1,0 +1,43 @@
+package dev.torc.commands.feature.scripting;
+
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.script.syntax.Expression;
+import dev.torc.script.syntax.FunctionBody;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a script without a shebang may write: unless each {@code redis.call} names a command that does not.
+ */
+final class WriteUse extends SyntaxWalk {
+    private final CommandRegistry commands;
+    private boolean mayWrite;
+
+    private WriteUse(CommandRegistry commands) {
+        this.commands = commands;
+    }
+
+    static boolean mayWrite(CommandRegistry commands, FunctionBody script) {
+        WriteUse walk = new WriteUse(commands);
+        walk.function(script);
+        return walk.mayWrite;
+    }
+
+    @Override
+    void call(Expression.Call call) {
+        if (!KeyUse.isCall(call.function()) || call.arguments().isEmpty()) {
+            super.call(call);
+            return;
+        }
+        mayWrite |= !(KeyUse.constantText(call.arguments().getFirst()) instanceof String name
+                && commands.table().lookup(name) instanceof CommandSpec spec
+                && !spec.isWrite());
+        expressions(call.arguments());
+    }
+
+    @Override
+    void expression(@Nullable Expression expression) {
+        mayWrite |= expression != null && KeyUse.isCall(expression); // an alias, such as: local call = redis.call
+        super.expression(expression);
+    }
+}
