@@ -107,6 +107,11 @@ final class BackendOptions {
     private @Nullable String nodePassword;
     private @Nullable String clusterPassword;
 
+    /** Applies without {@code --node-password-file}. */
+    void defaultPassword(@Nullable String password) {
+        nodePassword = nodePasswordFile == null ? password : null;
+    }
+
     boolean isGiven() {
         return nodes != null || managers != null;
     }

@@ -3,6 +3,7 @@ package dev.torc.app.proxy;
 import static dev.torc.app.proxy.OptionValues.checkOnce;
 
 import dev.torc.app.proxy.OptionValues.ListText;
+import dev.torc.proxy.topology.Distribution;
 import dev.torc.proxy.topology.KeyHash;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.PoolPlacement;
@@ -59,8 +60,14 @@ final class PoolOptions {
     @Option(
             names = "--hash",
             paramLabel = "NAME",
-            description = "the pools' key hash: fnv1a_64, as in twemproxy, or md5 (default: ${DEFAULT-VALUE})")
+            description = "the pools' key hash, by its name in twemproxy (default: ${DEFAULT-VALUE})")
     private String hash = "fnv1a_64";
+
+    @Option(
+            names = "--distribution",
+            paramLabel = "NAME",
+            description = "ketama or modula, as in twemproxy (default: ${DEFAULT-VALUE})")
+    private String distribution = "ketama";
 
     @Option(
             names = "--hash-tag",
@@ -74,7 +81,7 @@ final class PoolOptions {
 
     /** Returns the pools' part of {@link ProxyOptions#backends}. */
     List<Object> backends() {
-        return List.of(hash, hashTag, poolProtocol, pools, routes, failovers, warmUps);
+        return List.of(hash, distribution, hashTag, poolProtocol, pools, routes, failovers, warmUps);
     }
 
     /** @param followed the cluster's source, or null if there are only pools */
@@ -96,6 +103,7 @@ final class PoolOptions {
                             .map(PoolServer::parse)
                             .toList(),
                     KeyHash.parse(hash),
+                    distribution(),
                     hashTag,
                     memcached));
         }
@@ -113,6 +121,15 @@ final class PoolOptions {
         return listener -> new RoutedSource(placements, parsed, help, followed, listener);
     }
 
+    private Distribution distribution() {
+        return switch (distribution) {
+            case "ketama" -> Distribution.KETAMA;
+            case "modula" -> Distribution.MODULA;
+            default ->
+                throw new IllegalArgumentException("--distribution " + distribution + " (expected: ketama or modula)");
+        };
+    }
+
     /** Returns the part before the last equals sign of each pair. */
     private static List<String> beginnings(List<String> pairs) {
         return pairs.stream()
@@ -120,14 +137,14 @@ final class PoolOptions {
                 .toList();
     }
 
-    boolean speakMemcached(boolean hasCluster, int memcachedPort) {
+    boolean speakMemcached(boolean hasCluster, boolean hasListener) {
         if (poolProtocol.equals("redis")) {
             return false;
         }
         if (!poolProtocol.equals("memcached")) {
             throw new IllegalArgumentException("--pool-protocol " + poolProtocol + " (expected: redis or memcached)");
         }
-        if (hasCluster || !warmUps.isEmpty() || memcachedPort == 0) {
+        if (hasCluster || !warmUps.isEmpty() || !hasListener) {
             throw new IllegalArgumentException("--pool-protocol memcached (expected: with --pool and --memcached-port, "
                     + "and without --server, --cluster-managers and --warm-up)");
         }

@@ -31,10 +31,13 @@ final class ProxyFile {
      */
     static ProxyOptions read(@Nullable Path file, List<String> arguments) throws IOException {
         List<String> all = new ArrayList<>();
+        String password = null;
         if (file != null) {
             List<Line> lines = TextLines.read(file);
             if (TwemproxyFile.match(lines)) {
-                all.addAll(new TwemproxyFile(file, lines).options());
+                TwemproxyFile converted = new TwemproxyFile(file, lines);
+                all.addAll(converted.options());
+                password = converted.password();
             } else {
                 for (Line line : lines) {
                     String option = option(line.text());
@@ -44,7 +47,9 @@ final class ProxyFile {
             }
         }
         all.addAll(arguments);
-        return parse(all).options();
+        ProxyOptions options = parse(all).options();
+        options.defaultPassword(password);
+        return options;
     }
 
     /** Throws an exception that names the line if an option is wrong. */

@@ -1,17 +1,22 @@
 package dev.torc.app.proxy;
 
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.hotkeys.HotKeys;
+import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.settings.TextSetting;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.terminal.Quantity;
+import dev.torc.transport.Endpoint;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -37,6 +42,24 @@ final class ProxyOptions {
             paramLabel = "ADDRESS",
             description = "listen addresses: * for all of IPv4, '* -::*' with IPv6 (default: ${DEFAULT-VALUE})")
     private String bind = "127.0.0.1";
+
+    @Option(
+            names = "--unixsocket",
+            paramLabel = "PATH",
+            description = "also listen on a Unix socket, with the pools' protocol")
+    private @Nullable Path socket;
+
+    @Option(
+            names = "--unixsocketperm",
+            paramLabel = "MODE",
+            description = "the socket's file mode, such as 660 (default: for its owner only)")
+    private String socketMode = "0";
+
+    @Option(
+            names = "--database",
+            paramLabel = "N",
+            description = "the database that clients start in (default: ${DEFAULT-VALUE})")
+    private int database;
 
     @Option(
             names = "--protected-mode",
@@ -185,6 +208,12 @@ final class ProxyOptions {
         List<Tenant.Settings> all = tenants.settings();
         LinkSettings links = cluster.links(
                 certificates, !pools.isEmpty(), all.stream().anyMatch(tenant -> tenant.password() == null));
+        if (database < 0
+                || database >= WholeDatabases.FIRST && cluster.isGiven()
+                || database >= LinkKind.DATABASES_MAX) {
+            throw new IllegalArgumentException(
+                    "--database " + database + " (expected: the number of a database that is not pinned)");
+        }
         boolean hostsSessions = Boolean.TRUE.equals(sessions);
         if (hostsSessions) {
             checkSessions(links);
@@ -200,7 +229,8 @@ final class ProxyOptions {
                 itemMax(),
                 redisVersion,
                 links,
-                hostsSessions);
+                hostsSessions,
+                database);
         return new ProxySettings(
                 bind,
                 port,
@@ -215,12 +245,29 @@ final class ProxyOptions {
                 adminBind,
                 isolationTimeoutMs,
                 discovery.settings(port != 0 || tlsPort != 0),
-                protectedMode == YesOrNo.yes);
+                protectedMode == YesOrNo.yes,
+                socket());
+    }
+
+    private Endpoint.@Nullable Unix socket() {
+        if (!socketMode.matches("0?[0-7]{1,3}")) {
+            throw new IllegalArgumentException(
+                    "--unixsocketperm " + socketMode + " (expected: an octal mode, such as 660)");
+        }
+        return socket == null
+                ? null
+                : new Endpoint.Unix(socket, Integer.parseInt(socketMode, 8), "", ProxyServer.BACKLOG, false);
+    }
+
+    /** Sets the password of both clients and nodes, where no file gives one. */
+    void defaultPassword(@Nullable String password) {
+        tenants.defaultPassword = password;
+        cluster.defaultPassword(password);
     }
 
     ProxyNeeds needs() {
         // Inside a node, the proxy has that node's threads and outgoing certificates.
-        boolean needsOwnProcess = chosenThreads != null || certificates.hasNodeFiles();
+        boolean needsOwnProcess = chosenThreads != null || socket != null || certificates.hasNodeFiles();
         return new ProxyNeeds(
                 Objects.requireNonNullElse(
                         sessions, cluster.allowsMultiSlot() && !excludesSessions() && !needsOwnProcess),
@@ -231,6 +278,7 @@ final class ProxyOptions {
         return tenants.hasNamedTenants()
                 || cluster.excludesSessions()
                 || hotKeys > 0
+                || database != 0
                 || !pools.isEmpty()
                 || !redisVersion.equals(RedisVersion.TEXT);
     }
@@ -238,7 +286,7 @@ final class ProxyOptions {
     private void checkSessions(LinkSettings links) {
         if (excludesSessions()) {
             throw new IllegalArgumentException(
-                    "--sessions cannot be combined with named tenants, --node-user, --hot-keys, --zone, --pool, --next-region or --redis-version");
+                    "--sessions cannot be combined with named tenants, --node-user, --hot-keys, --zone, --pool, --database, --next-region or --redis-version");
         }
         if (!cluster.allowsMultiSlot() || !links.servesTenantsBySecret()) {
             throw new IllegalArgumentException(
@@ -263,7 +311,7 @@ final class ProxyOptions {
      */
     Function<Consumer<Placement>, TopologySource> source(ProxySettings settings) throws IOException {
         cluster.checkSource(!pools.isEmpty());
-        boolean memcached = pools.speakMemcached(cluster.isGiven(), memcachedPort);
+        boolean memcached = pools.speakMemcached(cluster.isGiven(), memcachedPort != 0 || socket != null);
         return pools.source(cluster.source(settings, certificates), memcached);
     }
 

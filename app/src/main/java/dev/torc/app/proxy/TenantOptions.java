@@ -47,6 +47,9 @@ final class TenantOptions {
                     + " Unnamed clients are 'default'; repeatable")
     private List<String> tenants = List.of();
 
+    /** Applies without {@code --password-file}. */
+    @Nullable String defaultPassword;
+
     boolean hasNamedTenants() {
         return tenants.stream().anyMatch(tenant -> !tenant.split(",", 2)[0].equals(Tenant.DEFAULT));
     }
@@ -58,7 +61,7 @@ final class TenantOptions {
         }
         List<String> names =
                 new ArrayList<>(all.stream().map(Tenant.Settings::name).toList());
-        if (!names.contains(Tenant.DEFAULT) && (passwordFile != null || all.isEmpty())) {
+        if (!names.contains(Tenant.DEFAULT) && (passwordFile != null || defaultPassword != null || all.isEmpty())) {
             all.add(tenant(Tenant.DEFAULT));
         }
         checkOnce("--tenant", names);
@@ -67,7 +70,7 @@ final class TenantOptions {
 
     private Tenant.Settings tenant(String text) throws IOException {
         String[] parts = text.split(",", -1);
-        String password = parts[0].equals(Tenant.DEFAULT) ? firstLine(passwordFile) : null;
+        String password = parts[0].equals(Tenant.DEFAULT) ? passwordOfDefault() : null;
         int clients = 0;
         int requests = 0;
         for (int i = 1; i < parts.length; i++) {
@@ -85,6 +88,10 @@ final class TenantOptions {
                 : List.of();
         List<String> admin = adminPasswordsFile == null ? List.of() : TextFile.passwords(adminPasswordsFile);
         return new Tenant.Settings(parts[0], password, clients, requests, extra, admin, followsDefaultUser);
+    }
+
+    private @Nullable String passwordOfDefault() throws IOException {
+        return passwordFile == null ? defaultPassword : firstLine(passwordFile);
     }
 
     private static int limit(String value, String text) {

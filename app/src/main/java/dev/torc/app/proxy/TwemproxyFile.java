@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,7 @@ final class TwemproxyFile {
     private final List<String> servers = new ArrayList<>();
     private String listen = "";
     private boolean isRedis;
+    private @Nullable String password;
 
     /** @throws IllegalArgumentException if the proxy does not support what the file says; the message names the line */
     TwemproxyFile(Path file, List<Line> all) {
@@ -83,12 +85,13 @@ final class TwemproxyFile {
                 options.add("--node-timeout=" + value);
                 options.add("--patience=" + value);
             }
-            case "distribution" -> require(line, value.equals("ketama"), "ketama");
-            case "redis_db" -> require(line, value.equals("0"), "0");
-            case "redis_auth" ->
-                throw wrong(
-                        new Line(line.number(), line.indent(), "redis_auth"),
-                        "the password in a file, and --password-file and --node-password-file");
+            case "distribution" -> {
+                require(line, value.matches("ketama|modula|random"), "ketama, modula or random");
+                // With random, any server will do for any key.
+                options.add("--distribution=" + value.replace("random", "modula"));
+            }
+            case "redis_db" -> options.add("--database=" + value);
+            case "redis_auth" -> password = value;
             case "servers" -> require(line, value.isEmpty(), "a line '- HOST:PORT:WEIGHT' for each server");
             default -> LOG.warn("{}:{}: '{}' has no effect", file, line.number(), line.text());
         }
@@ -105,19 +108,30 @@ final class TwemproxyFile {
                 file + ":" + line.number() + ": '" + line.text() + "' (expected: " + expected + ")");
     }
 
+    /** Returns the password of both the clients and the servers, or null. No option can carry it. */
+    @Nullable String password() {
+        return password;
+    }
+
     List<String> options() {
         List<String> all = new ArrayList<>(options);
         int colon = listen.lastIndexOf(':');
         String port = listen.substring(colon + 1);
-        if (!port.matches("[0-9]{1,5}") || servers.isEmpty()) {
+        boolean isSocket = listen.startsWith("/");
+        if (!isSocket && !port.matches("[0-9]{1,5}") || servers.isEmpty()) {
             throw new IllegalArgumentException(
-                    file + ": pool " + pool + " (expected: 'listen: ADDRESS:PORT' and servers)");
+                    file + ": pool " + pool + " (expected: 'listen: ADDRESS:PORT' or 'listen: /PATH', and servers)");
         }
-        String address = colon < 0 ? "0.0.0.0" : listen.substring(0, colon);
-        all.add("--bind=" + (address.equals("0.0.0.0") ? "*" : address));
-        all.add("--port=" + (isRedis ? port : "0"));
+        if (isSocket) {
+            String[] words = listen.split("\\s+", 2);
+            all.addAll(List.of(
+                    "--port=0", "--unixsocket=" + words[0], "--unixsocketperm=" + (words.length > 1 ? words[1] : "0")));
+        } else {
+            String address = colon < 0 ? "0.0.0.0" : listen.substring(0, colon);
+            all.add("--bind=" + (address.equals("0.0.0.0") ? "*" : address));
+            all.addAll(isRedis ? List.of("--port=" + port) : List.of("--port=0", "--memcached-port=" + port));
+        }
         if (!isRedis) {
-            all.add("--memcached-port=" + port);
             all.add("--pool-protocol=memcached");
         }
         all.add("--pool=" + pool + "=" + String.join(",", servers));

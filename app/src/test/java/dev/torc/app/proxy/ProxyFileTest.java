@@ -3,12 +3,18 @@ package dev.torc.app.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.protocol.client.RespClient;
+import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenant;
+import dev.torc.server.RunningServer;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -209,7 +215,7 @@ class ProxyFileTest {
         assertThat(memcached.settings().memcachedPort()).isEqualTo(22122);
         assertThat(memcached.settings().port()).isZero();
 
-        assertThatThrownBy(() -> read("a:\n  listen: :1\n  distribution: modula\n"))
+        assertThatThrownBy(() -> read("a:\n  listen: :1\n  distribution: other\n"))
                 .hasMessageContaining(":3: ");
         assertThatThrownBy(() -> read("a:\n  listen: :1\nb:\n  listen: :2\n")).hasMessageContaining("one pool");
     }
@@ -231,9 +237,36 @@ class ProxyFileTest {
         assertThat(options.settings().clients().clientsMax()).isPositive();
         assertThat(options.backends()).contains(List.of("alpha=127.0.0.1:6379:1"));
         assertThatThrownBy(() -> read("a:\n  redis: yes\n")).hasMessageContaining("true or false");
-        assertThatThrownBy(() -> read("a:\n  redis_auth: secret\n"))
-                .hasMessageContaining("--password-file")
-                .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void aPoolWithAPasswordADatabaseAndASocketIsServed(@TempDir Path home) throws IOException {
+        try (RunningServer server = new RunningServer("requirepass secret")) {
+            ProxyOptions options = read("""
+                    alpha:
+                      listen: %s 0660
+                      redis: true
+                      redis_auth: secret
+                      redis_db: 3
+                      hash: murmur
+                      distribution: modula
+                      servers:
+                       - %s:1
+                    """.formatted(home.resolve("socket"), server.address()));
+            ProxySettings settings = options.settings();
+            try (ProxyServer _ = new ProxyServer("test", settings, options.source(settings));
+                    SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(home.resolve("socket")));
+                    RespClient client =
+                            new RespClient(Channels.newInputStream(socket), Channels.newOutputStream(socket), socket)) {
+                assertThatThrownBy(() -> client.call("SET", "a", "1")).hasMessageContaining("NOAUTH");
+                client.authenticate(null, "secret");
+                client.call("SET", "a", "1");
+                assertThat(Files.getPosixFilePermissions(home.resolve("socket")))
+                        .hasSize(4);
+            }
+            server.client().expect("AUTH", "secret");
+            assertThat(server.client().expect("INFO", "keyspace").text()).contains("db3:keys=1");
+        }
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class ProxyServer implements AutoCloseable {
 
     private static final String THREADS = "torc-proxy";
     private static final int EXIT_FAILED = 1;
-    private static final int BACKLOG = 511;
+    public static final int BACKLOG = 511;
     private static final int KEEP_ALIVE_SECONDS = 300;
 
     private static final ErrorReply DENIED =
@@ -145,7 +145,8 @@ public final class ProxyServer implements AutoCloseable {
             int replica = servesReplicaPort ? settings.discovery().replicaPort() : usual;
             HostedSessions.of(node.state()).portDistances(usual - own.port(), replica - own.port());
         }
-        Listener first = plain == null ? encrypted : plain;
+        Listener local = settings.socket() instanceof Endpoint.Unix socket ? listenLocally(socket) : null;
+        Listener first = plain != null ? plain : encrypted != null ? encrypted : local;
         if (first != null) {
             state.process(new KeylessProcess(version, new Serving(transport, THREADS, pages, budget), first));
         }
@@ -241,14 +242,20 @@ public final class ProxyServer implements AutoCloseable {
         return opened.getFirst();
     }
 
+    private Listener listenLocally(Endpoint.Unix socket) throws IOException {
+        if (node != null) {
+            throw new IOException("a proxy inside a node cannot have a Unix socket (expected: --sessions false)");
+        }
+        return transport.listen(socket);
+    }
+
     private @Nullable Sentinel openSentinel() {
         DiscoverySettings discovery = settings.discovery();
         if (!(tryListen(discovery.port(), "Sentinel clients", "--sentinel-port") instanceof Listener listener)) {
             return null;
         }
         int clientPort = tlsPort() != 0 ? tlsPort() : port();
-        return new Sentinel(
-                discovery, listener.port(), clientPort, pages, this::isReady, other -> topology.isDown(other));
+        return new Sentinel(discovery, listener.port(), clientPort, pages, this::isReady, () -> topology);
     }
 
     /** Returns a sentence for each optional port that could not be opened. */
@@ -308,7 +315,9 @@ public final class ProxyServer implements AutoCloseable {
         }
         ClientLoop clients = loops.get(connection.loop());
         int port = memcachedPort();
-        boolean speaksMemcached = port != 0 && connection.localAddress().endsWith(":" + port);
+        boolean speaksMemcached = connection.isUnix()
+                ? state.placement().isMemcached()
+                : port != 0 && connection.localAddress().endsWith(":" + port);
         if (!connection.isLocal() && isProtected()) {
             connection.farewell(DENIED.encoded(speaksMemcached));
             return null;

@@ -2,6 +2,7 @@ package dev.torc.proxy;
 
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.sentinel.DiscoverySettings;
+import dev.torc.transport.Endpoint;
 import dev.torc.transport.TlsConfig;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolationTimeoutMs how long the proxy serves without a working primary; 0 for no limit, and negative to derive
  *     it from the node timeout
  * @param isProtected whether other machines are refused while clients need no password
+ * @param socket null for none
  */
 public record ProxySettings(
         String bind,
@@ -37,7 +39,8 @@ public record ProxySettings(
         @Nullable String adminBind,
         long isolationTimeoutMs,
         DiscoverySettings discovery,
-        boolean isProtected) {
+        boolean isProtected,
+        Endpoint.@Nullable Unix socket) {
     public ProxySettings(
             String bind,
             int port,
@@ -63,7 +66,8 @@ public record ProxySettings(
                 null,
                 0,
                 DiscoverySettings.NONE,
-                true);
+                true,
+                null);
     }
 
     boolean hasTls() {
@@ -73,6 +77,7 @@ public record ProxySettings(
     /** Whether a running proxy can change to these settings without a restart. */
     boolean fits(ProxySettings running) {
         return bind.equals(running.bind)
+                && Objects.equals(socket, running.socket)
                 && port == running.port
                 && tlsPort == running.tlsPort
                 && memcachedPort == running.memcachedPort

@@ -133,7 +133,8 @@ class IsolatedProxyTest {
                         null,
                         isolationTimeoutMs,
                         discovery,
-                        true),
+                        true,
+                        null),
                 listener -> new RoutedSource(List.of(cluster(node, node)), List.of(), List.of(), null, listener));
     }
 

@@ -12,6 +12,7 @@ import dev.torc.peers.RedisServer;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenants;
+import dev.torc.proxy.topology.Distribution;
 import dev.torc.proxy.topology.KeyHash;
 import dev.torc.proxy.topology.OneServer;
 import dev.torc.proxy.topology.Placement;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Servers behind the proxy that do not know each other. */
 @Large
@@ -57,11 +59,15 @@ class PoolTest {
     }
 
     private PoolPlacement pool(String hash, String tag) {
+        return pool(hash, Distribution.KETAMA, tag);
+    }
+
+    private PoolPlacement pool(String hash, Distribution distribution, String tag) {
         List<PoolServer> pool = new ArrayList<>();
         for (int i = 0; i < servers.size(); i++) {
             pool.add(PoolServer.parse("127.0.0.1:" + servers.get(i).port() + ":" + (i + 1)));
         }
-        return new PoolPlacement(pool, KeyHash.parse(hash), tag, false);
+        return new PoolPlacement(pool, KeyHash.parse(hash), distribution, tag, false);
     }
 
     /** Returns keys, some of them with bytes above 127, which are negative in C, and some with hash tags. */
@@ -70,6 +76,7 @@ class PoolTest {
         List<String> keys = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             keys.add("key:" + i);
+            keys.add("\u00e9".repeat(i % 40) + i + "\u00ff".repeat(i % 3));
             keys.add("user{" + random.nextInt(100) + "}" + i);
             keys.add("" + (char) (128 + random.nextInt(128)) + (char) random.nextInt(256) + i);
         }
@@ -77,12 +84,26 @@ class PoolTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fnv1a_64", "md5"})
-    void placesKeysWhereTwemproxyDoes(String hash) throws IOException {
+    @CsvSource({
+        "fnv1a_64, KETAMA",
+        "md5, KETAMA",
+        "fnv1_64, MODULA",
+        "fnv1_32, KETAMA",
+        "fnv1a_32, MODULA",
+        "one_at_a_time, KETAMA",
+        "crc16, KETAMA",
+        "crc32, MODULA",
+        "crc32a, KETAMA",
+        "hsieh, MODULA",
+        "murmur, MODULA",
+        "jenkins, KETAMA"
+    })
+    void placesKeysWhereTwemproxyDoes(String hash, Distribution distribution) throws IOException {
         Programs.require("nutcracker", "nutcracker");
         int port = FreePort.find();
-        StringBuilder config = new StringBuilder("pool:\n  listen: 127.0.0.1:" + port + "\n  hash: " + hash
-                + "\n  hash_tag: \"{}\"\n  distribution: ketama\n  redis: true\n  servers:\n");
+        StringBuilder config = new StringBuilder(
+                "pool:\n  listen: 127.0.0.1:" + port + "\n  hash: " + hash + "\n  hash_tag: \"{}\"\n  distribution: "
+                        + distribution.name().toLowerCase(Locale.ROOT) + "\n  redis: true\n  servers:\n");
         for (int i = 0; i < servers.size(); i++) {
             config.append("   - 127.0.0.1:")
                     .append(servers.get(i).port())
@@ -102,7 +123,7 @@ class PoolTest {
                 return true;
             });
             try (TestClient twemproxy = new TestClient(port);
-                    ProxyServer proxy = TestProxy.to(pool(hash, "{}"));
+                    ProxyServer proxy = TestProxy.to(pool(hash, distribution, "{}"));
                     TestClient ours = new TestClient(proxy.port())) {
                 for (String key : keys()) {
                     twemproxy.queue("SET", key, "of " + key);

@@ -142,6 +142,10 @@ public abstract class FrameLink implements ConnectionHandler {
         return isBroken ? 0 : output.length();
     }
 
+    protected final long capacity() {
+        return (long) input.capacity() + output.capacity();
+    }
+
     @Override
     public void sent(int bytes) {
         output.drop(bytes);

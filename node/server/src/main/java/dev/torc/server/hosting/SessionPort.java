@@ -10,6 +10,11 @@ public interface SessionPort {
     /** Whether the port has room for {@link #output}. */
     boolean wantsOutput();
 
+    /** Returns how much of the node's network memory the port holds, which counts as the client's. */
+    default long heldBytes() {
+        return 0;
+    }
+
     /** Takes the next bytes for the client, which may end anywhere. */
     void output(long address, int length);
 
@@ -32,4 +37,7 @@ public interface SessionPort {
 
     /** Says that the node has closed the session, as after QUIT or CLIENT KILL. It is the last call. */
     void ended();
+
+    /** Says that the session has broken, so that unanswered requests may or may not have run. It is the last call. */
+    void lost();
 }

@@ -40,6 +40,9 @@ public final class ClientEviction {
     /** How much larger than another a client must be that goes on, to be closed before one that stands still. */
     private static final int GOING_ON_FACTOR = 4;
 
+    /** A client with more requests behind its unread replies would soon take that much more. */
+    private static final int ASKING_AHEAD_FACTOR = 4;
+
     private record Candidate(Client client, long bytes, long weight) {}
 
     private final ServerState server;
@@ -143,7 +146,10 @@ public final class ClientEviction {
             long bytes = client.memoryBytes();
             total += bytes;
             boolean goesOn = nowMs - client.lastActiveMs() < STILL_MS;
-            candidates.add(new Candidate(client, bytes, goesOn ? bytes / GOING_ON_FACTOR : bytes));
+            boolean asksAhead =
+                    client.connection().outputBytes() > 0 && client.connection().queryBytes() > 0;
+            long weight = bytes * (asksAhead ? ASKING_AHEAD_FACTOR : 1) / (goesOn ? GOING_ON_FACTOR : 1);
+            candidates.add(new Candidate(client, bytes, weight));
         }
         candidates.removeIf(candidate -> candidate.client().replica()); // its link has a limit of its own
         candidates.removeIf(candidate -> candidate.client().member() && candidate.bytes() < LIMIT_MIN);

@@ -53,6 +53,15 @@ public final class HeldReplies {
 
         /** Tells the client that the writes were made, but are not known to be as safe as the settings ask. */
         abstract void endUncertain();
+
+        /** Gives up replies that only show writes. */
+        void endUnshown() {
+            if (session().connection instanceof HostedSession host) {
+                host.abandon();
+            } else {
+                endUncertain();
+            }
+        }
     }
 
     private static final Need[] NEEDS = Need.values();
@@ -182,7 +191,11 @@ public final class HeldReplies {
             } else if (log.isGivenUp()) {
                 queue.remove().session().breakOff("the disk of the journal does not take its writes");
             } else if (isUnconfirmed(first) && !mayGo(first.position, need)) {
-                queue.remove().endUncertain();
+                if (need == Need.COMMIT) {
+                    queue.remove().endUnshown();
+                } else {
+                    queue.remove().endUncertain();
+                }
             } else {
                 break;
             }

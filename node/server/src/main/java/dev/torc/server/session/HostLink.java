@@ -139,6 +139,11 @@ final class HostLink extends FrameLink implements SessionPort, SessionCarrier {
     }
 
     @Override
+    public long heldBytes() {
+        return capacity() + requests.capacity();
+    }
+
+    @Override
     public void output(long address, int length) {
         appendData(address, length);
     }
@@ -172,5 +177,10 @@ final class HostLink extends FrameLink implements SessionPort, SessionCarrier {
     @Override
     public void ended() {
         append(ENDED, 0);
+    }
+
+    @Override
+    public void lost() {
+        breakOff();
     }
 }

@@ -52,6 +52,7 @@ final class HostedSession implements SessionHost, Connection {
 
     private boolean isWoken;
     private boolean isKilled;
+    private boolean isAbandoned;
     private boolean isRecalled;
     private boolean mayDepart;
     private boolean isMovingSubscriber;
@@ -181,7 +182,10 @@ final class HostedSession implements SessionHost, Connection {
             owesProgress = true;
         }
         session.flushed();
-        if (isKilled) {
+        if (isAbandoned || isKilled && session.outputBytes() > 0 && port.heldBytes() > 0) {
+            close();
+            port.lost(); // a link would keep its buffers until the client reads
+        } else if (isKilled) {
             end();
         } else if (!session.hasOutput() && !session.holdsReplies()) {
             report();
@@ -244,6 +248,16 @@ final class HostedSession implements SessionHost, Connection {
             all.subscribers().addAndGet((modes & Modes.SUBSCRIBED) != 0 ? 1 : -1);
         }
         reportedModes = modes;
+    }
+
+    long carriedBytes() {
+        return port.heldBytes();
+    }
+
+    /** Ends the session like a broken link, so that the proxy repeats its unanswered reads. */
+    void abandon() {
+        isAbandoned = true;
+        closeNow();
     }
 
     boolean owesReply(boolean ended) {

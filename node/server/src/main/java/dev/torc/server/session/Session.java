@@ -88,6 +88,9 @@ class Session implements ConnectionHandler, ClientConnection {
     /** Bytes that the transport held for this connection at the end of its last turn. */
     private long transportBytes;
 
+    /** The same for the link of a hosted session, whose buffers the budget has already counted. */
+    private long carriedBytes;
+
     /** Null unless this connection is beyond {@code maxclients}. */
     private @Nullable ConnectionReserve reserve;
 
@@ -454,6 +457,7 @@ class Session implements ConnectionHandler, ClientConnection {
         output.detach();
         outputLimit.check();
         countTransport(connection.bufferedBytes());
+        carriedBytes = connection instanceof HostedSession host ? host.carriedBytes() : 0;
         context.eviction.relieve();
     }
 
@@ -633,7 +637,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long transportBytes() {
-        return transportBytes;
+        return transportBytes + carriedBytes;
     }
 
     @Override

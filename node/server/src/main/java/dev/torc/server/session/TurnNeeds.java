@@ -40,7 +40,9 @@ final class TurnNeeds {
     @Nullable Need take(Session session, long elsewhere) {
         long after = Math.max(log.replyPosition(), elsewhere);
         boolean wroteUnsafe = (after > positionBefore || elsewhere > NONE) && !log.mayTellOf(after);
-        long gated = wroteUnsafe ? after : NONE;
+        // Other loops and expiry also move the position, but a read acknowledges neither.
+        boolean onlyReads = session.client.takeOnlyReads() && elsewhere == NONE;
+        long gated = wroteUnsafe && (!onlyReads || log.hasReadLeases()) ? after : NONE;
         if (writes.excludesFills()) {
             log.wroteAfterAll();
         }
@@ -63,7 +65,7 @@ final class TurnNeeds {
         if (unwritten > NONE) {
             return Need.JOURNAL;
         }
-        return gated == NONE && log.hasReadLeases() ? Need.COMMIT : Need.GATE;
+        return (gated == NONE || onlyReads) && log.hasReadLeases() ? Need.COMMIT : Need.GATE;
     }
 
     /** Returns the journal position that belongs to the last result of {@link #take}. */

@@ -34,7 +34,7 @@ public final class Budgets {
     }
 
     FairShare.Claim ofUnfinished(Client client) {
-        return claim(unfinished, client, "its unfinished requests take the most memory");
+        return claim(unfinished, client, "its unfinished requests and unread replies take the most memory");
     }
 
     FairShare.Claim ofSubscriptions(Client client) {

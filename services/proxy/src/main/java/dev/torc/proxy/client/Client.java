@@ -108,6 +108,7 @@ class Client implements ConnectionHandler {
         this.loop = loop;
         this.connection = connection;
         this.id = id;
+        state.database = loop.settings().database();
         input = new Bytes(loop.memory().pool());
         output = new Bytes(loop.memory().pool());
         queue = new RequestQueue(loop, this, output);
@@ -248,9 +249,14 @@ class Client implements ConnectionHandler {
         return activity.commands - commandsWhenIdle == 1 && input.isEmpty();
     }
 
-    /** Counts the memory of requests that are incomplete or queued by MULTI. */
+    /** Returns the memory of its own session's unread replies. Shared connections have {@link #window} instead. */
+    long sessionBytes() {
+        return 0;
+    }
+
+    /** Counts the memory that stays as long as the client likes: incomplete or queued requests, and unread replies. */
     private void claimUnfinished() {
-        long owned = (long) input.capacity() + transaction.queuedCapacity();
+        long owned = (long) input.capacity() + transaction.queuedCapacity() + sessionBytes();
         long bytes = broken || owned <= UNCOUNTED_BYTES ? 0 : owned;
         if (bytes == claimedBytes) {
             return;
@@ -263,7 +269,7 @@ class Client implements ConnectionHandler {
         if (more < 0) {
             unfinished.keep(bytes);
         } else if (!unfinished.take(more)) {
-            rejectInput("its unfinished requests take the most memory");
+            rejectInput("its unfinished requests and unread replies take the most memory");
         }
     }
 
@@ -575,7 +581,9 @@ class Client implements ConnectionHandler {
     }
 
     @Override
-    public void flushed() {}
+    public void flushed() {
+        claimUnfinished();
+    }
 
     /** Sends a message that answers no request. */
     void message(byte[] message) {

@@ -17,6 +17,7 @@ import dev.torc.proxy.tenant.Tenants;
  * @param redisVersion the version that INFO and HELLO tell
  * @param nodes settings of the connections to nodes
  * @param hostsSessions whether each client has its own session at the primary while there is one shard
+ * @param database the database that clients start in
  */
 public record ClientSettings(
         Tenants tenants,
@@ -29,7 +30,8 @@ public record ClientSettings(
         long itemMax,
         String redisVersion,
         LinkSettings nodes,
-        boolean hostsSessions) {
+        boolean hostsSessions,
+        int database) {
     /** Creates settings for a proxy whose clients always share connections. */
     public ClientSettings(
             Tenants tenants,
@@ -53,7 +55,8 @@ public record ClientSettings(
                 itemMax,
                 redisVersion,
                 nodes,
-                false);
+                false,
+                0);
     }
 
     /** Creates settings for a proxy that keeps no values of hot keys, and splits no transaction. */
@@ -75,6 +78,7 @@ public record ClientSettings(
                 itemMax,
                 redisVersion,
                 nodes,
-                hostsSessions);
+                hostsSessions,
+                database);
     }
 }

@@ -106,9 +106,9 @@ final class ClientState {
     }
 
     /** Returns to the state of a new connection. */
-    void reset() {
+    void reset(int firstDatabase) {
         resp3 = false;
-        database = 0;
+        database = firstDatabase;
         name = "";
         replies = ReplyMode.ON;
         noEvict = false;

@@ -105,7 +105,7 @@ final class LocalCommands {
         client.transaction().discard();
         client.subscriptions().close();
         client.tracking().close();
-        client.state().reset();
+        client.state().reset(loop.settings().database());
         if (!client.state().begin(loop.settings().tenants())) {
             client.closeAfterReplies();
         }

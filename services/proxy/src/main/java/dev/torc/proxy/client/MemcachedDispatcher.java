@@ -7,6 +7,8 @@ import dev.torc.protocol.memcached.Verb;
 import dev.torc.proxy.memcached.Translator;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.tenant.Tenant;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Decides what becomes of a request in memcached's protocol. The proxy answers those about the server or the
@@ -72,6 +74,9 @@ final class MemcachedDispatcher {
         if (request.verb() == Verb.FLUSH_ALL) {
             return flush(client);
         }
+        if (request.verb() == Verb.STATS) {
+            return stats(client);
+        }
         if (!request.verb().hasKey()) {
             runHere(client);
             return true;
@@ -129,14 +134,35 @@ final class MemcachedDispatcher {
             case VERSION -> say(client, "VERSION " + VERSION);
             case VERBOSITY -> say(client, "OK");
             case QUIT -> client.closeAfterReplies();
-            case STATS ->
-                say(
-                        client,
-                        "STAT pid " + ProcessHandle.current().pid() + "\r\nSTAT uptime "
-                                + loop.proxy().uptimeSeconds() + "\r\nSTAT version " + VERSION
-                                + "\r\nSTAT curr_connections " + loop.proxy().clients() + "\r\nEND");
             default -> say(client, "ERROR");
         }
+    }
+
+    private boolean stats(MemcachedClient client) {
+        if (hasMemcachedServers()) {
+            say(client, stats(Map.of()));
+            return true;
+        }
+        if (client.mustWaitForAll()) {
+            return false;
+        }
+        Consumer<byte[]> later = client.queue().answerLater();
+        PrimariesInfo nodes = loop.primariesInfo();
+        nodes.ask(() -> later.accept(Answer.memcached(stats(nodes.totals().asMemcachedStats()))));
+        return true;
+    }
+
+    private String stats(Map<String, Long> ofNodes) {
+        StringBuilder text = new StringBuilder(
+                "STAT pid %d\r\nSTAT uptime %d\r\nSTAT version %s\r\nSTAT curr_connections %d\r\nSTAT max_connections %d\r\n"
+                        .formatted(
+                                ProcessHandle.current().pid(),
+                                loop.proxy().uptimeSeconds(),
+                                VERSION,
+                                loop.proxy().clients(),
+                                loop.settings().clientsMax()));
+        ofNodes.forEach((name, value) -> text.append("STAT " + name + " " + value + "\r\n"));
+        return text.append("END").toString();
     }
 
     private boolean flush(MemcachedClient client) {

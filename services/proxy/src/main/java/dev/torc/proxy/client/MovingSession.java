@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.hosting.Replay;
 import dev.torc.proxy.link.PendingRequests;
 import dev.torc.proxy.link.SessionReplay;
@@ -36,6 +37,11 @@ final class MovingSession implements SessionUser {
 
     /** The least time that a former primary gets to acknowledge a recall. */
     private static final long GRACE_NS = 500 * MS;
+
+    /** Buffers shrink as the proxy's memory fills, so that slow readers leave room for the others. */
+    private static final int READERS_AT_FULL_SIZE = 1_024;
+
+    private static final int BUFFER_BYTES_MIN = 16 << 10;
 
     private enum State {
         DETACHED,
@@ -261,7 +267,9 @@ final class MovingSession implements SessionUser {
 
     @Override
     public boolean wantsOutput() {
-        return client.outputLength() < BUFFER_BYTES;
+        int unread = client.outputLength();
+        return unread < BUFFER_BYTES_MIN
+                || unread < Math.min(BUFFER_BYTES, loop.memory().free() / READERS_AT_FULL_SIZE);
     }
 
     @Override
@@ -418,13 +426,17 @@ final class MovingSession implements SessionUser {
         loop.stats().uncertain += pending.doubtful();
         loop.stats().notExecuted += pending.count() - pending.doubtful();
         for (; !pending.isEmpty() && !is(Modes.MUTED | Modes.BLOCKED); pending.removeFirst()) {
-            client.refuse((pending.doubtful() > 0
+            client.refuse((pending.doubtful() > 0 && !isReadFirst()
                             ? "UNCERTAIN the command may or may not have been executed: "
                             : "ERR not executed: ")
                     + why);
         }
         close();
         client.closeAfterReplies(why);
+    }
+
+    private boolean isReadFirst() {
+        return loop.proxy().commands().lookup(pending.firstName()) instanceof CommandSpec spec && spec.isReadonly();
     }
 
     @Override

@@ -61,6 +61,11 @@ public final class PendingRequests {
         return Memory.getLong(entries.first() + Long.BYTES);
     }
 
+    /** Returns the first request's command, cut off if it is too long for a known one. */
+    public String firstName() {
+        return Memory.toLatin1(bytes.first(), Math.min(length(0), 64)).split("\r\n", -1)[2];
+    }
+
     public void removeFirst() {
         int length = length(0);
         bytes.drop(length);

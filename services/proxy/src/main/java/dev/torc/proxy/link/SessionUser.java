@@ -19,7 +19,4 @@ public interface SessionUser extends SessionPort {
 
     /** Says that a link may be free now, or that its node refuses sessions. */
     void retry();
-
-    /** Says that the link has broken, so that unanswered requests may or may not have run. It is the last call. */
-    void lost();
 }

@@ -7,6 +7,7 @@ import dev.torc.protocol.client.InfoReply;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,7 +36,7 @@ public record InfoTotals(List<InfoReply> primaries) {
         for (String name : List.of("used_memory", "used_memory_rss", "used_memory_peak", "used_memory_scripts")) {
             fields.put(name + "_human", human(sum(name)));
         }
-        long limit = primaries.stream().allMatch(info -> info.number("maxmemory") > 0) ? sum("maxmemory") : 0;
+        long limit = limit();
         fields.put("maxmemory", limit);
         fields.put("maxmemory_human", human(limit));
         fields.put("maxmemory_policy", policy());
@@ -45,6 +46,34 @@ public record InfoTotals(List<InfoReply> primaries) {
         fields.put("mem_fragmentation_ratio", fixed(1 + sum("mem_fragmentation_bytes") / used, 2));
         fields.put("allocator_frag_ratio", fixed(1 + sum("allocator_frag_bytes") / used, 2));
         return fields;
+    }
+
+    /** Returns the figures under the names of memcached's {@code stats}. They include the clients of both protocols. */
+    public Map<String, Long> asMemcachedStats() {
+        Map<String, Long> stats = new LinkedHashMap<>();
+        stats.put("cmd_get", sum("keyspace_hits") + sum("keyspace_misses"));
+        stats.put("get_hits", sum("keyspace_hits"));
+        stats.put("get_misses", sum("keyspace_misses"));
+        stats.put("bytes_read", sum("total_net_input_bytes"));
+        stats.put("bytes_written", sum("total_net_output_bytes"));
+        stats.put("limit_maxbytes", limit());
+        stats.put("bytes", sum("used_memory"));
+        stats.put(
+                "curr_items",
+                primaries.stream()
+                        .mapToLong(info -> parts(info.text("db0")).number("keys"))
+                        .sum());
+        stats.put("evictions", sum("evicted_keys"));
+        stats.put("reclaimed", sum("expired_keys"));
+        return stats;
+    }
+
+    private long limit() {
+        return primaries.stream().allMatch(info -> info.number("maxmemory") > 0) ? sum("maxmemory") : 0;
+    }
+
+    private static InfoReply parts(String line) {
+        return InfoReply.parse(line.replace(',', '\n'), '=');
     }
 
     private long sum(String name) {
@@ -106,8 +135,7 @@ public record InfoTotals(List<InfoReply> primaries) {
         for (InfoReply info : primaries) {
             info.fields().forEach((name, value) -> {
                 if (names.matcher(name).matches()) {
-                    lines.computeIfAbsent(name, _ -> new ArrayList<>())
-                            .add(InfoReply.parse(value.replace(',', '\n'), '='));
+                    lines.computeIfAbsent(name, _ -> new ArrayList<>()).add(parts(value));
                 }
             });
         }

@@ -10,10 +10,12 @@ import dev.torc.proxy.sentinel.Group.Address;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
+import dev.torc.proxy.topology.TopologySource;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class Sentinel {
     /** Anonymous clients have their own budget, so that they cannot take the applications' memory. */
     private static final long MEMORY_BYTES = 16 << 20;
+
+    private static final long FORMER_MASTER_MS = 10_000;
 
     /** The buffers that the connections of one event loop share. */
     record Buffers(LoopMemory memory, Requests requests, RequestParser parser) {}
@@ -38,13 +42,15 @@ public final class Sentinel {
     private final int clientPort;
     private final PageHeap pages;
     private final BooleanSupplier isReady;
-    private final Predicate<NodeAddress> isDown;
+    private final Supplier<TopologySource> topology;
+    private final Map<NodeAddress, Long> downSinceMs = new HashMap<>();
     private final NetworkMemory.Budget budget = new NetworkMemory.Budget(MEMORY_BYTES);
     private final Map<EventLoop, Buffers> buffers = new ConcurrentHashMap<>();
     private final Set<SentinelClient> clients = ConcurrentHashMap.newKeySet();
     private final AtomicLong ids = new AtomicLong();
     private @Nullable Shard announced;
     private volatile @Nullable Group machines;
+    private volatile @Nullable Address formerMaster;
 
     /**
      * @param port the Sentinel port in use
@@ -56,13 +62,13 @@ public final class Sentinel {
             int clientPort,
             PageHeap pages,
             BooleanSupplier isReady,
-            Predicate<NodeAddress> isDown) {
+            Supplier<TopologySource> topology) {
         this.settings = settings;
         this.port = port;
         this.clientPort = clientPort;
         this.pages = pages;
         this.isReady = isReady;
-        this.isDown = isDown;
+        this.topology = topology;
     }
 
     public int port() {
@@ -102,6 +108,10 @@ public final class Sentinel {
         if (settings.ownNode() instanceof NodeAddress own && announced instanceof Shard shard) {
             Group before = machines;
             Group now = describe(shard, own);
+            if (before != null && !before.master().isAt(now.master())) {
+                formerMaster =
+                        new Address(before.master().host(), before.master().port(), System.currentTimeMillis());
+            }
             machines = now;
             if (before != null) {
                 now.changesSince(before, (channel, text) -> clients.forEach(client -> client.publish(channel, text)));
@@ -117,14 +127,31 @@ public final class Sentinel {
                 shard.replicas().stream()
                         .map(node -> shifted(node, replicaPort - own.port()))
                         .toList(),
+                new Address(own.host(), port, 0),
                 Stream.concat(Stream.of(shard.primary()), shard.replicas().stream())
                         .filter(node -> !node.equals(own))
                         .map(node -> shifted(node, port - own.port()))
-                        .toList());
+                        .toList(),
+                topology.get().nodeTimeoutMs());
     }
 
     private Address shifted(NodeAddress node, int distance) {
-        return new Address(node.host(), node.port() + distance, isDown.test(node));
+        Long sinceMs = downSinceMs.compute(
+                node,
+                (_, known) -> !topology.get().isDown(node)
+                        ? null
+                        : Objects.requireNonNullElseGet(known, System::currentTimeMillis));
+        return new Address(node.host(), node.port() + distance, sinceMs == null ? 0 : sinceMs);
+    }
+
+    /**
+     * Returns the last master's address right after a switch, which is then listed as a replica that is down. Its port
+     * still says {@code role:master}, and StackExchange.Redis would keep writing there unless it looks at both.
+     */
+    List<Address> formerMasters(long nowMs) {
+        return formerMaster instanceof Address former && Math.abs(nowMs - former.downSinceMs()) < FORMER_MASTER_MS
+                ? List.of(former)
+                : List.of();
     }
 
     /** Returns the announced master for a client of the replica port, and otherwise null. */
@@ -143,6 +170,12 @@ public final class Sentinel {
             return machines;
         }
         String host = asking.localAddress().replaceAll("^\\[|]?:\\d+$", "");
-        return new Group(settings.name(), new Address(host, clientPort, false), List.of(), List.of());
+        return new Group(
+                settings.name(),
+                new Address(host, clientPort, 0),
+                List.of(),
+                new Address(host, port, 0),
+                List.of(),
+                topology.get().nodeTimeoutMs());
     }
 }

@@ -32,7 +32,7 @@ final class SentinelClient implements ConnectionHandler {
         this.sentinel = sentinel;
         this.connection = connection;
         this.buffers = buffers;
-        this.commands = new SentinelCommands(id);
+        this.commands = new SentinelCommands(sentinel, id);
         this.input = new Bytes(buffers.memory().pool());
         this.output = new Bytes(buffers.memory().pool());
     }

@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands of one Sentinel client. Credentials are accepted unchecked: they would unlock nothing, and a check would
@@ -21,12 +23,15 @@ final class SentinelCommands {
 
     private static final int SUBSCRIPTION_OVERHEAD_BYTES = 48;
 
+    private final Sentinel sentinel;
     private final long id;
     private final Set<String> channels = new LinkedHashSet<>();
     private final Set<String> patterns = new LinkedHashSet<>();
     private boolean resp3;
+    private @Nullable String clientName;
 
-    SentinelCommands(long id) {
+    SentinelCommands(Sentinel sentinel, long id) {
+        this.sentinel = sentinel;
         this.id = id;
     }
 
@@ -34,13 +39,15 @@ final class SentinelCommands {
         String name = words.getFirst().toLowerCase(Locale.ROOT);
         List<String> arguments = words.subList(1, words.size());
         if (arguments.isEmpty()
-                && Set.of("auth", "client", "sentinel", "subscribe", "psubscribe")
+                && Set.of("auth", "acl", "client", "sentinel", "subscribe", "psubscribe")
                         .contains(name)) {
             return Answer.error("ERR wrong number of arguments for '" + name + "' command");
         }
         Answer out = new Answer(resp3);
+        long nowMs = System.currentTimeMillis();
         return switch (name) {
-            case "sentinel" -> group.answer(words, out);
+            case "sentinel" ->
+                new SentinelSubcommands(group, sentinel.formerMasters(nowMs), out, nowMs).answer(arguments);
             case "subscribe", "psubscribe" ->
                 hasRoomFor(arguments)
                         ? change(name, arguments, true)
@@ -53,16 +60,53 @@ final class SentinelCommands {
             case "role" ->
                 out.array(2).bulk("sentinel").array(1).bulk(group.name()).bytes();
             case "info" -> out.verbatim(group.info()).bytes();
-            case "client" ->
-                switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
-                    case "setname", "setinfo" -> Answer.OK;
-                    case "id" -> out.integer(id).bytes();
-                    default -> Answer.error("ERR unknown subcommand '" + arguments.getFirst() + "'");
-                };
+            case "client" -> client(arguments, out);
+            case "acl" ->
+                arguments.getFirst().equalsIgnoreCase("whoami")
+                        ? out.bulk("default").bytes()
+                        : unknown(arguments);
             default ->
                 Answer.error(
                         "ERR unknown command '" + words.getFirst() + "'. This port serves only Sentinel discovery");
         };
+    }
+
+    /** There are no keys to track and no clients to evict, so those settings are accepted without effect. */
+    private byte[] client(List<String> arguments, Answer out) {
+        return switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
+            case "setname" -> {
+                clientName = arguments.size() < 2 || arguments.get(1).isEmpty() ? null : arguments.get(1);
+                yield Answer.OK;
+            }
+            case "getname" -> (clientName == null ? out.nullValue() : out.bulk(clientName)).bytes();
+            case "setinfo", "tracking", "caching", "no-evict" -> Answer.OK;
+            case "id" -> out.integer(id).bytes();
+            case "getredir" -> out.integer(-1).bytes();
+            case "trackinginfo" ->
+                out.map(3)
+                        .bulk("flags")
+                        .array(1)
+                        .bulk("off")
+                        .bulk("redirect")
+                        .integer(-1)
+                        .bulk("prefixes")
+                        .array(0)
+                        .bytes();
+            case "info", "list" -> // anyone may connect, so the list omits other clients
+                out.verbatim("id=%d name=%s flags=N db=0 sub=%d psub=%d user=default resp=%d\n"
+                                .formatted(
+                                        id,
+                                        Objects.requireNonNullElse(clientName, ""),
+                                        channels.size(),
+                                        patterns.size(),
+                                        resp3 ? 3 : 2))
+                        .bytes();
+            default -> unknown(arguments);
+        };
+    }
+
+    private static byte[] unknown(List<String> arguments) {
+        return Answer.error("ERR unknown subcommand '" + arguments.getFirst() + "'");
     }
 
     private byte[] ping(List<String> arguments, Answer out) {

@@ -44,7 +44,7 @@ final class Ketama {
         return (long) position << 32 ^ Long.MIN_VALUE;
     }
 
-    private static String name(PoolServer server) {
+    static String name(PoolServer server) {
         if (!server.name().isEmpty()) {
             return server.name();
         }

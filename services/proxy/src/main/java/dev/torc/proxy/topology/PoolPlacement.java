@@ -3,10 +3,11 @@ package dev.torc.proxy.topology;
 import dev.torc.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The placement in a pool of independent servers. Consistent hashing assigns keys to servers, and each server is a
+ * The placement in a pool of independent servers. A {@link Distribution} assigns keys to servers, and each server is a
  * group.
  */
 public final class PoolPlacement implements Placement {
@@ -14,7 +15,8 @@ public final class PoolPlacement implements Placement {
     private final KeyHash hash;
     private final String tag;
     private final boolean memcached;
-    private final Ketama ketama;
+    private final Distribution distribution;
+    private final IntUnaryOperator serverOfHash;
     private final List<Shard> shards = new ArrayList<>();
 
     /**
@@ -24,6 +26,11 @@ public final class PoolPlacement implements Placement {
      * @param memcached whether the servers speak memcached's protocol
      */
     public PoolPlacement(List<PoolServer> servers, KeyHash hash, String tag, boolean memcached) {
+        this(servers, hash, Distribution.KETAMA, tag, memcached);
+    }
+
+    public PoolPlacement(
+            List<PoolServer> servers, KeyHash hash, Distribution distribution, String tag, boolean memcached) {
         if (servers.isEmpty() || tag.length() != 0 && tag.length() != 2) {
             throw new IllegalArgumentException(
                     "pool (expected: at least one server, and a hash tag of two characters)");
@@ -32,7 +39,8 @@ public final class PoolPlacement implements Placement {
         this.hash = hash;
         this.tag = tag;
         this.memcached = memcached;
-        this.ketama = new Ketama(servers);
+        this.distribution = distribution;
+        this.serverOfHash = distribution.over(servers);
         for (int i = 0; i < servers.size(); i++) {
             NodeAddress address = servers.get(i).address();
             address.lookUp();
@@ -52,7 +60,7 @@ public final class PoolPlacement implements Placement {
                 hashed = close - open - 1;
             }
         }
-        return ketama.server(hash.of(from, hashed));
+        return serverOfHash.applyAsInt(hash.of(from, hashed));
     }
 
     private static int find(long key, int from, int length, char wanted) {
@@ -89,6 +97,7 @@ public final class PoolPlacement implements Placement {
         return other instanceof PoolPlacement that
                 && servers.equals(that.servers)
                 && hash == that.hash
+                && distribution == that.distribution
                 && tag.equals(that.tag)
                 && memcached == that.memcached;
     }

@@ -78,7 +78,10 @@ class DiscoveryTest {
                 assertThat(fields(torc.call("HELLO", protocol), "version|id"))
                         .isEqualTo(fields(real.call("HELLO", protocol), "version|id"));
                 for (String line : """
-                        PING; PING x; ROLE; HELLO 4; CLIENT SETNAME a; SENTINEL; SENTINEL MASTER; SENTINEL MASTERS x;
+                        CLIENT GETNAME; CLIENT NO-EVICT on; CLIENT GETREDIR; ACL WHOAMI; SENTINEL CKQUORUM mymaster;
+                        SENTINEL CKQUORUM x; SENTINEL PENDING-SCRIPTS; SENTINEL CONFIG GET announce-port;
+                        SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 1 0 *; CLIENT TRACKING on OPTIN; CLIENT TRACKING off;
+                        PING; PING x; ROLE; HELLO 4; CLIENT SETNAME a; CLIENT GETNAME; SENTINEL; SENTINEL MASTER; SENTINEL MASTERS x;
                         SENTINEL get-master-addr-by-name mymaster; SENTINEL GET-MASTER-ADDR-BY-NAME x;
                         SENTINEL MASTER x; SENTINEL SLAVES x; SENTINEL SENTINELS x; SUBSCRIBE; UNSUBSCRIBE;
                         SUBSCRIBE +switch-master; PSUBSCRIBE +sw*; PING; UNSUBSCRIBE; PUNSUBSCRIBE +sw*""".split(";", -1)) {
@@ -94,13 +97,13 @@ class DiscoveryTest {
         }
     }
 
-    private static void assertListed(RespConnection torc, RespConnection real, String masked, String... command) {
+    private static void assertListed(RespConnection torc, RespConnection real, String differing, String... command) {
+        String masked = differing + "|last-.*|link-.*|.*-time|info-refresh|down-after-milliseconds";
         List<RespReply> expected = real.expect(command).items();
         assertThat(torc.expect(command).items())
                 .hasSameSizeAs(expected)
                 .allSatisfy(entry -> assertThat(expected)
-                        .anySatisfy(
-                                other -> assertThat(fields(other, masked)).containsSubsequence(fields(entry, masked))));
+                        .anySatisfy(other -> assertThat(fields(other, masked)).isEqualTo(fields(entry, masked))));
     }
 
     /** Returns a map's type and fields. Whether the real Sentinel has connected yet is left out. */

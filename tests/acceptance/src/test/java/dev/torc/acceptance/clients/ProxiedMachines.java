@@ -62,7 +62,8 @@ final class ProxiedMachines implements AutoCloseable {
                 null,
                 0,
                 new DiscoverySettings(sentinelPort(machine), "mymaster", address(machine)),
-                true);
+                true,
+                null);
         proxies.put(machine, new ProxyServer("test", settings, listener -> {
             listeners.put(machine, listener);
             return new RoutedSource(List.of(ledBy(0)), List.of(), List.of(), null, listener);

@@ -114,6 +114,10 @@ class ProxyTest {
                 assertThat(peer.ask("set memcached" + i + " 7 0 2\r\n" + (10 + i) + "\r\n"))
                         .containsExactly("STORED");
             }
+            assertThat(String.join("\n", peer.ask("stats\r\n")))
+                    .containsPattern("STAT curr_items ([5-9]\\d|\\d{3,})\n")
+                    .containsPattern("STAT bytes [1-9]")
+                    .contains("STAT get_hits ", "STAT get_misses ", "STAT evictions ", "STAT limit_maxbytes ");
             assertThat(peer.ask("get memcached3 nothing memcached1 memcached2\r\n"))
                     .containsExactly(
                             "VALUE memcached3 7 2",

@@ -52,7 +52,8 @@ class ProxyScriptsTest {
                                 null,
                                 -1,
                                 DiscoverySettings.NONE,
-                                true),
+                                true,
+                                null),
                         listener -> new WatchedManagers(
                                 CoordinationSettings.open(cluster.managerServers(), "torc"), false, null, listener));
                 RespConnection author = connect(proxy);

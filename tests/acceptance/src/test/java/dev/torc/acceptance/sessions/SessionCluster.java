@@ -127,8 +127,8 @@ public final class SessionCluster implements AutoCloseable {
         LinkSettings links =
                 new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, SECRET, false, PeerLinks.NONE);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
-        ClientSettings clients =
-                new ClientSettings(tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true);
+        ClientSettings clients = new ClientSettings(
+                tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true, 0);
         proxies.add(new ProxyServer(
                 "test",
                 new ProxySettings(
@@ -149,7 +149,8 @@ public final class SessionCluster implements AutoCloseable {
                                 DiscoverySettings.DEFAULT_NAME,
                                 NodeAddress.of(HOST, machine.network.port()),
                                 machine.replicaPort),
-                        true),
+                        true,
+                        null),
                 listener -> new WatchedManagers(managers, false, null, true, listener),
                 machine.node.server()));
     }
