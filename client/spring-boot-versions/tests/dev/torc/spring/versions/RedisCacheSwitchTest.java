@@ -1,5 +1,8 @@
 package dev.torc.spring.versions;
 
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.cache.RedisCacheConfiguration;
+import org.springframework.context.annotation.Bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.spring.TorcCacheManager;
@@ -77,6 +80,39 @@ class RedisCacheSwitchTest {
             old.putIfAbsent(9, "table");
             torc.clear();
             assertThat(old.get(9)).isNull();
+        }
+    }
+
+    static class Tenants {
+        static final AtomicInteger CURRENT = new AtomicInteger();
+
+        @Bean
+        RedisCacheConfiguration prefixes() {
+            return RedisCacheConfiguration.defaultCacheConfig().computePrefixWith(name -> CURRENT + ":" + name + "::");
+        }
+
+        @Bean
+        LettuceConnectionFactory connections() {
+            return new LettuceConnectionFactory("127.0.0.1", URI.create(TORC.uri()).getPort());
+        }
+    }
+
+    @Test
+    void beansOfTheApplicationStillApply() {
+        try (var context = new SpringApplicationBuilder(Application.class, Tenants.class)
+                .web(WebApplicationType.NONE)
+                .run("--spring.cache.cache-names=carts", "--torc.timeout=10s", "--torc.defaults.near-cache=10")) {
+            CacheManager caches = context.getBean(CacheManager.class);
+            assertThat(caches).isInstanceOf(TorcCacheManager.class);
+            assertThat(caches.getCacheNames()).containsExactly("carts");
+            Cache carts = caches.getCache("carts");
+
+            for (int tenant : List.of(1, 2, 1)) {
+                Tenants.CURRENT.set(tenant);
+                assertThat(carts.get(7, () -> tenant)).isEqualTo(tenant);
+                assertThat(carts.retrieve(7).join()).extracting(found -> ((Cache.ValueWrapper) found).get()).isEqualTo(tenant);
+            }
+            assertThat(context.getBean(StringRedisTemplate.class).keys("*:carts::7")).hasSize(2);
         }
     }
 

@@ -26,6 +26,7 @@ public final class SharedHeap {
     /** How long a granted allocation counts for other threads, which cannot measure it before it is made. */
     private static final long GRANT_NS = 500_000_000;
 
+    private static final int CLIENT_BYTES = 4 << 10;
     private static final int RUN_TIME_PER_PAUSE = 4;
 
     /** The heap that is measured. */
@@ -61,6 +62,11 @@ public final class SharedHeap {
     public boolean hasRoom(long bytes, long heldBytes) {
         long limit = maxBytes - maxBytes / (bytes + heldBytes < SMALL_BYTES ? 8 : 4);
         return (bytes < SMALL_BYTES && bytes <= limit - jvm.usedBytes()) || grant(bytes, limit);
+    }
+
+    /** Returns whether there is room for the objects of one more connection. */
+    public boolean hasRoomForClient() {
+        return hasRoom(CLIENT_BYTES, 0);
     }
 
     /**

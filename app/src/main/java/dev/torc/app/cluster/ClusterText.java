@@ -4,7 +4,9 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.text.Plural;
+import dev.torc.topology.Health;
 import dev.torc.topology.Node;
+import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
@@ -48,12 +50,24 @@ final class ClusterText {
             throw new IOException(shard.id() + " has no replica in sync. See torc cluster status");
         }
         String addresses = ready.stream().map(Node::address).collect(Collectors.joining(", "));
+        if (name == null) {
+            return ready.stream()
+                    .filter(node -> priority(report, node) > 0)
+                    .min(Comparator.comparingInt(node -> priority(report, node)))
+                    .orElseThrow(() -> new IOException(shard.id() + " has only replicas of priority 0 in sync: "
+                            + addresses + ". Raise replica-priority there, or name one in 'torc cluster failover'"));
+        }
         return ready.stream()
-                .filter(node ->
-                        name == null || node.id().equals(name) || node.address().equals(name))
+                .filter(node -> node.id().equals(name) || node.address().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
                         new IOException(name + " is not an in-sync replica (expected: one of " + addresses + ")"));
+    }
+
+    static int priority(ClusterReport report, Node node) {
+        return report.pulses().get(node.id()) instanceof Pulse pulse
+                ? pulse.health().priority()
+                : Health.USUAL_PRIORITY;
     }
 
     static SlotSet slots(Topology topology, String shard) {

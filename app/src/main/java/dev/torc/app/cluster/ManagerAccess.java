@@ -82,7 +82,7 @@ final class ManagerAccess {
         String password = NodeAccess.firstLine(nodePasswordFile);
         TlsFiles files = tls();
         return new NodeAccess(password, files == null ? null : files.context().getSocketFactory(), nodeUser)
-                .asMemberOf(cluster, NodeAccess.firstLine(passwordFile));
+                .asMemberBy(cluster, passwordFile);
     }
 
     String cluster() {

@@ -61,8 +61,9 @@ final class PasswordCommand extends TerminalCommand {
                         settings.servers(), settings.cluster(), password, settings.tls(), settings.timeoutMillis())
                 .serversRefusingPassword();
         if (!refusing.isEmpty()) {
-            throw new IOException("the managers on " + String.join(", ", refusing) + " do not accept the next password."
-                    + " Put both passwords in their --extra-passwords-file, and send them SIGHUP");
+            throw new IOException(
+                    "the managers on " + String.join(", ", refusing) + " do not accept the next password."
+                            + " Put both passwords in their --extra-passwords-file, and send them SIGHUP. A manager that lacks the option needs a restart with it");
         }
     }
 }

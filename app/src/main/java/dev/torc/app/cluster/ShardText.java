@@ -48,6 +48,11 @@ record ShardText(ClusterReport report, Shard shard) {
 
     private String review() {
         List<Node> inSync = report.inSync(shard);
+        if (!inSync.isEmpty() && inSync.stream().allMatch(node -> ClusterText.priority(report, node) == 0)) {
+            return shard.id() + " is not served, because its in-sync replicas have priority 0. Start its primary, raise"
+                    + " replica-priority on " + inSync.getFirst().address()
+                    + ", or promote one with: torc cluster continue " + shard.id();
+        }
         if (!inSync.isEmpty()) {
             return shard.id() + " is not served. " + inSync.getFirst().address()
                     + " is in sync, but no manager reaches it. Fix the network between them, and it takes over.";

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,13 @@ record Successor(Node node, Optional<String> warning) {
                         && pulse.health().canWrite()
                         && pulse.health().wantsToLead())
                 .toList();
-        List<Node> candidates = name != null || able.isEmpty() ? List.of(fallback) : able;
+        List<Node> candidates = name != null || able.isEmpty()
+                ? List.of(fallback)
+                : able.stream()
+                        .collect(Collectors.groupingBy(
+                                node -> ClusterText.priority(report, node), TreeMap::new, Collectors.toList()))
+                        .firstEntry()
+                        .getValue();
         Node primary = report.topology().primary(shard);
         List<Node> asked =
                 Stream.concat(Stream.of(primary), candidates.stream()).toList();

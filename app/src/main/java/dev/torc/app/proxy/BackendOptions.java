@@ -148,7 +148,8 @@ final class BackendOptions {
                 // A pool's servers must not learn the secret.
                 hasPools ? null : ClusterSecret.of(clusterPassword(), cluster),
                 hasAnonymousClients,
-                new PeerLinks(PeerTls.of(clusterPassword()), !hasPools && nextRegions.isEmpty()));
+                new PeerLinks(
+                        PeerTls.following(clusterPasswordFile, clusterPassword()), !hasPools && nextRegions.isEmpty()));
     }
 
     /** Reads the file only once, because it may be a pipe. */

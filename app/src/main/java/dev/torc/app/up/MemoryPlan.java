@@ -31,7 +31,7 @@ record MemoryPlan(UpOptions options) {
     String javaOptions(Part part) {
         long heapBytes = heapBytes();
         if (!options.proxyNeeds().hostsSessions()) {
-            heapBytes = part == Part.PROXY ? heapBytes / 4 : heapBytes / 4 * 3;
+            heapBytes = part == Part.PROXY ? heapBytes / 2 : heapBytes / 4 * 3;
         }
         return "-Xmx" + heapBytes / MB + "m" + (memoryBytes() <= SMALL_MEMORY_BYTES ? " -Xmn8m" : "");
     }

@@ -8,6 +8,11 @@ import org.springframework.cache.Cache;
 interface Layout {
     CacheBuilder<Object, Object> begin(Torc torc);
 
+    /** Resolves a key on the caller's thread, on which its prefix may depend. */
+    default Object resolve(Object key) {
+        return key;
+    }
+
     default boolean storesNull() {
         return true;
     }

@@ -7,10 +7,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /** Reads the connection of Spring Data Redis from {@code spring.data.redis}, with Spring Boot's order of precedence. */
 record RedisAddress(Binder binder) {
     private static final String PREFIX = "spring.data.redis.";
+
+    private static final String FACTORY = "org.springframework.data.redis.connection.RedisConnectionFactory";
 
     boolean isGiven() {
         return text("url") != null
@@ -20,11 +24,17 @@ record RedisAddress(Binder binder) {
                 || !list("cluster.nodes").isEmpty();
     }
 
-    RedisURI[] uris() {
+    /** A connection factory takes precedence, because it may ignore the properties. */
+    RedisURI[] uris(ApplicationContext context) {
         if (text("ssl.bundle") != null) {
             throw new IllegalStateException(
                     PREFIX + "ssl.bundle is not supported. Put its CA into the JVM's trust store,"
                             + " and set torc.uris to a rediss:// address");
+        }
+        RedisURI[] ofFactory =
+                ClassUtils.isPresent(FACTORY, RedisAddress.class.getClassLoader()) ? FactoryAddress.of(context) : null;
+        if (ofFactory != null) {
+            return ofFactory;
         }
         RedisURI server = server();
         String master = text("sentinel.master");
@@ -63,8 +73,10 @@ record RedisAddress(Binder binder) {
     }
 
     private RedisURI.Builder withLogin(RedisURI.Builder uri, String section) {
-        String user = text(section + "username");
-        String password = text(section + "password");
+        return withLogin(uri, text(section + "username"), text(section + "password"));
+    }
+
+    static RedisURI.Builder withLogin(RedisURI.Builder uri, @Nullable String user, @Nullable String password) {
         if (password == null) {
             return uri;
         }

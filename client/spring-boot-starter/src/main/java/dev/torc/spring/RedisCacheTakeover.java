@@ -28,6 +28,7 @@ public class RedisCacheTakeover {
             Torc torc, TorcProperties properties, RedisCacheManager model, ApplicationContext context) {
         ValueCodec<Object> json = TorcCacheManager.json(
                 properties, TorcAutoConfiguration.classLoaderOf(context), TorcAutoConfiguration.packagesOf(context));
-        return new TorcCacheManager(torc, properties, name -> RedisLayout.of(model.getCache(name), json));
+        return new TorcCacheManager(
+                torc, properties, name -> RedisLayout.of(model.getCache(name), json), model.getCacheNames());
     }
 }

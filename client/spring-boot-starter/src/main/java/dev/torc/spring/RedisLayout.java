@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NullValue;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.data.domain.Slice;
 import org.springframework.data.redis.cache.RedisCache;
-import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.serializer.SerializationException;
 
 /**
@@ -27,37 +27,40 @@ final class RedisLayout extends RedisCache implements Layout, ValueCodec<Object>
     private static final byte[] JSON_MARK = "torc-json:".getBytes(StandardCharsets.US_ASCII);
 
     private final ValueCodec<Object> json;
-    private final boolean isTransactionAware;
-    private final String prefix;
+    private final Cache model;
 
-    private RedisLayout(RedisCache like, boolean isTransactionAware, ValueCodec<Object> json) {
+    private record Key(Object given, String name) {}
+
+    private RedisLayout(Cache model, RedisCache like, ValueCodec<Object> json) {
         super(like.getName(), like.getNativeCache(), like.getCacheConfiguration());
         this.json = json;
-        this.isTransactionAware = isTransactionAware;
-        RedisCacheConfiguration configuration = like.getCacheConfiguration();
-        prefix = configuration.usePrefix() ? configuration.getKeyPrefixFor(like.getName()) : "";
+        this.model = model;
     }
 
-    static @Nullable Layout of(@Nullable Cache cache, ValueCodec<Object> json) {
-        if (cache instanceof TransactionAwareCacheDecorator decorator) {
-            return new RedisLayout((RedisCache) decorator.getTargetCache(), true, json);
-        }
-        return cache == null ? null : new RedisLayout((RedisCache) cache, false, json);
+    static @Nullable Layout of(@Nullable Cache model, ValueCodec<Object> json) {
+        Cache plain = model instanceof TransactionAwareCacheDecorator decorator ? decorator.getTargetCache() : model;
+        return model == null ? null : new RedisLayout(model, (RedisCache) Objects.requireNonNull(plain), json);
+    }
+
+    @Override
+    public Object resolve(Object key) {
+        return key instanceof Key ? key : new Key(key, createCacheKey(key));
     }
 
     @Override
     public CacheBuilder<Object, Object> begin(Torc torc) {
         String name = URLEncoder.encode(getName(), StandardCharsets.UTF_8).replace("*", "%2A");
         return torc.cache(name, this)
-                .keys(KeyCodec.<Object>of(this::convertKey, text -> text))
-                .keyPrefix(prefix)
+                .keys(KeyCodec.<Object>of(key -> ((Key) resolve(key)).name, text -> new Key(text, text)))
+                .keyPrefix("")
                 .expireEach(this::ttl)
                 .compressAbove(Integer.MAX_VALUE);
     }
 
     private @Nullable Duration ttl(Object key, Object value) {
-        Duration ttl =
-                getCacheConfiguration().getTtlFunction().getTimeToLive(key, fromStoreValue(Tagged.unwrap(value)));
+        Duration ttl = getCacheConfiguration()
+                .getTtlFunction()
+                .getTimeToLive(((Key) resolve(key)).given, fromStoreValue(Tagged.unwrap(value)));
         return ttl.toMillis() < 1 ? null : ttl;
     }
 
@@ -65,7 +68,11 @@ final class RedisLayout extends RedisCache implements Layout, ValueCodec<Object>
     public byte[] encode(Object value) {
         Object plain = Objects.requireNonNull(Tagged.unwrap(value));
         try {
-            return serializeCacheValue(plain);
+            byte[] bytes = serializeCacheValue(plain);
+            if (plain instanceof Slice<?>) {
+                deserializeCacheValue(bytes); // Spring's JSON serializers write pages that they cannot read
+            }
+            return bytes;
         } catch (SerializationException e) {
             byte[] text = json.encode(plain);
             return ByteBuffer.allocate(JSON_MARK.length + text.length)
@@ -93,8 +100,13 @@ final class RedisLayout extends RedisCache implements Layout, ValueCodec<Object>
         invalidate();
     }
 
+    /** Leaves a cache to Spring if it has time-to-idle, or keys that are not plain text. */
     @Override
     public Cache decorate(Cache cache) {
-        return isTransactionAware ? new TransactionAwareCacheDecorator(cache) : cache;
+        if (getCacheConfiguration().isTimeToIdleEnabled()
+                || !Arrays.equals(serializeCacheKey("\u00e9"), "\u00e9".getBytes(StandardCharsets.UTF_8))) {
+            return model;
+        }
+        return model instanceof TransactionAwareCacheDecorator ? new TransactionAwareCacheDecorator(cache) : cache;
     }
 }

@@ -30,7 +30,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.env.Environment;
 
 /** Connects, and makes Torc the application's {@code CacheManager} unless there is another one. */
 @AutoConfiguration(
@@ -43,12 +42,12 @@ public class TorcAutoConfiguration {
     /** The connection. Its calls are observed by a {@link CallObserver}, if the application has one. */
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
-    Torc torc(TorcProperties properties, Environment environment, ObjectProvider<CallObserver> observer) {
-        Binder binder = Binder.get(environment);
+    Torc torc(TorcProperties properties, ApplicationContext context, ObjectProvider<CallObserver> observer) {
+        Binder binder = Binder.get(context.getEnvironment());
         RedisAddress redis = new RedisAddress(binder);
         TorcBuilder builder = (hasUris(binder)
                         ? Torc.builder(properties.getUris().toArray(String[]::new))
-                        : TorcBuilder.of(redis.uris()))
+                        : TorcBuilder.of(redis.uris(context)))
                 .timeout(properties.getTimeout())
                 .connectTimeout(properties.getConnectTimeout());
         if (!hasUris(binder) && !binder.bind("torc.timeout", String.class).isBound()) {

@@ -52,7 +52,8 @@ final class TorcCache extends AbstractValueAdaptingCache {
     }
 
     @Override
-    protected @Nullable Object lookup(Object key) {
+    protected @Nullable Object lookup(Object given) {
+        Object key = layout.resolve(given);
         Object value = cache.getIfPresent(key);
         if (value == null) {
             missed.add(key);
@@ -62,12 +63,14 @@ final class TorcCache extends AbstractValueAdaptingCache {
 
     /** For methods that return a {@code CompletableFuture} or a reactive type. */
     @Override
-    public CompletableFuture<?> retrieve(Object key) {
+    public CompletableFuture<?> retrieve(Object given) {
+        Object key = layout.resolve(given);
         return CompletableFuture.supplyAsync(() -> toValueWrapper(lookup(key)), Waiting.EXECUTOR);
     }
 
     @Override
-    public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+    public <T> CompletableFuture<T> retrieve(Object given, Supplier<CompletableFuture<T>> loader) {
+        Object key = layout.resolve(given);
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -85,7 +88,7 @@ final class TorcCache extends AbstractValueAdaptingCache {
     @SuppressWarnings("unchecked") // The loader makes what the caller wants.
     public <T> @Nullable T get(Object key, Callable<T> loader) {
         try {
-            return (T) fromStoreValue(Tagged.unwrap(cache.get(key, missing -> {
+            return (T) fromStoreValue(Tagged.unwrap(cache.get(layout.resolve(key), missing -> {
                 T value = loader.call();
                 return value == null && !isAllowNullValues() ? null : new Tagged(toStoreValue(value), tags(value));
             })));
@@ -105,7 +108,8 @@ final class TorcCache extends AbstractValueAdaptingCache {
     }
 
     @Override
-    public void put(Object key, @Nullable Object value) {
+    public void put(Object given, @Nullable Object value) {
+        Object key = layout.resolve(given);
         boolean isFound = call == null ? missed.take(key) : missed.contains(key);
         try {
             cache.put(key, toStoreValue(value), isFound ? options(value).tryOnce() : options(value));

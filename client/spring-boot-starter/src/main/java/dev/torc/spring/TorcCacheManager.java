@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -27,6 +28,7 @@ public final class TorcCacheManager implements CacheManager {
     private record Open(dev.torc.client.Cache<Object, Object> cache, Layout layout) {}
 
     private final Torc torc;
+    private final List<String> configured;
     private final TorcProperties properties;
     private final Function<String, @Nullable Layout> layouts;
     private final Map<String, Open> caches = new ConcurrentHashMap<>();
@@ -48,11 +50,16 @@ public final class TorcCacheManager implements CacheManager {
             ClassLoader classLoader,
             Collection<String> applicationPackages,
             @Nullable ValueCodec<Object> codec) {
-        this(torc, properties, ownLayouts(properties, classLoader, applicationPackages, codec));
+        this(torc, properties, ownLayouts(properties, classLoader, applicationPackages, codec), List.of());
     }
 
     /** @param layouts returns null for a cache that does not exist */
-    TorcCacheManager(Torc torc, TorcProperties properties, Function<String, @Nullable Layout> layouts) {
+    TorcCacheManager(
+            Torc torc,
+            TorcProperties properties,
+            Function<String, @Nullable Layout> layouts,
+            Collection<String> configured) {
+        this.configured = List.copyOf(configured);
         this.torc = torc;
         this.properties = properties;
         this.layouts = layouts;
@@ -94,7 +101,9 @@ public final class TorcCacheManager implements CacheManager {
 
     @Override
     public Collection<String> getCacheNames() {
-        return List.copyOf(caches.keySet());
+        return Stream.concat(configured.stream(), caches.keySet().stream())
+                .distinct()
+                .toList();
     }
 
     private synchronized @Nullable Open open(String name) {

@@ -1,5 +1,6 @@
 package dev.torc.spring;
 
+import java.util.List;
 import java.util.Map;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -12,6 +13,11 @@ import org.springframework.util.ClassUtils;
 /** Whether the application is set up for Spring's Redis cache, so that other instances may use that. */
 final class UsesRedisCache implements Condition {
     private static final String CONFIGURATION = "org.springframework.data.redis.cache.RedisCacheConfiguration";
+
+    private static final List<String> SETTINGS = List.of(
+            CONFIGURATION,
+            "org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer",
+            "org.springframework.boot.autoconfigure.cache.RedisCacheManagerBuilderCustomizer"); // Spring Boot 3
 
     static final class Not implements Condition {
         @Override
@@ -31,14 +37,21 @@ final class UsesRedisCache implements Condition {
                 || !(type.isEmpty() || type.equalsIgnoreCase("redis"))) {
             return false;
         }
-        ConfigurableListableBeanFactory beans = context.getBeanFactory();
-        Class<?> configuration = ClassUtils.resolveClassName(CONFIGURATION, context.getClassLoader());
         return layout != null
                 || !type.isEmpty()
                 || !binder.bind("spring.cache.redis", Bindable.mapOf(String.class, String.class))
                         .orElseGet(Map::of)
                         .isEmpty()
-                || (beans != null && beans.getBeanNamesForType(configuration, true, false).length > 0)
+                || SETTINGS.stream().anyMatch(name -> hasBean(context, name))
                 || (!TorcAutoConfiguration.hasUris(binder) && new RedisAddress(binder).isGiven());
+    }
+
+    private static boolean hasBean(ConditionContext context, String type) {
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        return beans != null
+                && ClassUtils.isPresent(type, context.getClassLoader())
+                && beans.getBeanNamesForType(ClassUtils.resolveClassName(type, context.getClassLoader()), true, false)
+                                .length
+                        > 0;
     }
 }

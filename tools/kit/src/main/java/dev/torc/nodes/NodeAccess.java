@@ -126,6 +126,12 @@ public record NodeAccess(
         return new NodeAccess(password, tls, user, isPasswordOptional, member, PeerTls.of(clusterPassword));
     }
 
+    /** Like {@link #asMemberOf(String, String)}, with a key that follows the password's file. */
+    public NodeAccess asMemberBy(String cluster, @Nullable Path passwordFile) throws IOException {
+        String clusterPassword = firstLine(passwordFile);
+        return asMemberOf(cluster, clusterPassword).with(PeerTls.following(passwordFile, clusterPassword));
+    }
+
     /** Returns an access with the same encryption and another login. */
     public NodeAccess as(@Nullable String otherUser, @Nullable String otherPassword) {
         return new NodeAccess(otherPassword, tls, otherUser, false, null, peers);

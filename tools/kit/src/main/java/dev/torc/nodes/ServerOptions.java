@@ -208,7 +208,7 @@ public final class ServerOptions {
                         tls == null ? null : tls.getSocketFactory(),
                         user != null ? user : address.user(),
                         named == null)
-                .asMemberOf("torc", NodeAccess.firstLine(value(prefix + CLUSTER_PASSWORD)));
+                .asMemberBy("torc", value(prefix + CLUSTER_PASSWORD));
     }
 
     /** Returns the TLS of {@link #access}, or null for none. It serves a command whose sockets do not block. */

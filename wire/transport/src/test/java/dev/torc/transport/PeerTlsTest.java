@@ -18,11 +18,13 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -149,5 +151,17 @@ class PeerTlsTest {
         byte[] reply = new byte[6];
         new DataInputStream(socket.getInputStream()).readFully(reply);
         return new String(reply, StandardCharsets.US_ASCII);
+    }
+
+    @Test
+    void aToolsKeyFollowsItsPasswordFile(@TempDir Path home) throws IOException {
+        Path file = Files.writeString(home.resolve("password"), "old\n");
+        PeerTls peers = PeerTls.following(file, "old");
+
+        Files.writeString(file, "new\n");
+
+        assertThat(peers.keys())
+                .extracting(PeerKey::name)
+                .containsExactly(PeerKey.of("new").name());
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReadLinks implements AutoCloseable {
     private static final int LINKS_MAX = 64;
     private static final int BLOCKING_LINKS_MAX = 1_024;
-    private static final int REPLY_MS = 2_000;
+    private static final int REPLY_MS = 5_000;
 
     /** A firewall may forget an unused connection, and tell nobody. */
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Longer replies are received one at a time, because they pass through the Java heap. */
+    private static final int SMALL_REPLY_BYTES = 256 << 10;
 
     private record Target(String host, int port, PrimaryRead.Session session) {}
 
@@ -33,6 +37,8 @@ public final class ReadLinks implements AutoCloseable {
     private final Supplier<@Nullable Primary> primary;
     private final Semaphore room = new Semaphore(LINKS_MAX, true);
     private final Semaphore blockingRoom = new Semaphore(BLOCKING_LINKS_MAX);
+
+    private final ReentrantLock largeReply = new ReentrantLock(true);
 
     /** The most recently used one is last. */
     private final List<Link> idle = new ArrayList<>();
@@ -84,7 +90,9 @@ public final class ReadLinks implements AutoCloseable {
             return reply;
         } catch (IOException | RuntimeException e) {
             Connector.close(link.socket);
-            close(); // the others have probably broken too
+            if (link.usedNs != 0) {
+                close(); // the other used ones have probably broken too
+            }
             throw e;
         }
     }
@@ -141,7 +149,21 @@ public final class ReadLinks implements AutoCloseable {
                 }
             }
             socket.setSoTimeout(read.mayBlock() ? 0 : REPLY_MS);
-            return open.receiveEncoded(bytes -> SharedHeap.PROCESS.require(bytes, bytes));
+            try {
+                return open.receiveEncoded(this::makeRoom);
+            } finally {
+                if (largeReply.isHeldByCurrentThread()) {
+                    largeReply.unlock();
+                }
+            }
+        }
+
+        @SuppressWarnings("LockNotBeforeTry") // the exchange unlocks
+        private void makeRoom(long bytes) {
+            if (bytes > SMALL_REPLY_BYTES && !largeReply.isHeldByCurrentThread()) {
+                largeReply.lock();
+            }
+            SharedHeap.PROCESS.require(bytes, bytes);
         }
 
         private RespClient logIn() throws IOException {

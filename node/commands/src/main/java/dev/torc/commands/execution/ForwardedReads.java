@@ -8,6 +8,7 @@ import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.PrimaryRead;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.events.KeyWatch;
@@ -86,7 +87,8 @@ final class ForwardedReads {
             specs.add(call.spec());
             commands.add(encode());
         });
-        if (!specs.stream().allMatch(spec -> suits(client, spec))) {
+        boolean isWatching = client.transaction() != null && WatchedKeys.count(client) > 0;
+        if (isWatching || !specs.stream().allMatch(spec -> suits(client, spec))) {
             return false;
         }
         if (client.transaction() != null) {

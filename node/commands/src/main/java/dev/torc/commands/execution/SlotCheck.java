@@ -271,7 +271,7 @@ final class SlotCheck implements AdmissionCheck {
             }
         }
         boolean readsAtReplica = call.client().readOnly() && !call.spec().isWrite() && view.has(slot);
-        if (view.leads(slot)) {
+        if (view.leads(slot) || readsAtReplica && call.spec().name().equals("watch")) {
             return Verdict.RUN;
         }
         boolean isForwardable = false;

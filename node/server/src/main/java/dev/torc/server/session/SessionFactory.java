@@ -6,6 +6,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.scripting.RunningScripts;
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
 import dev.torc.protocol.reply.ErrorReply;
@@ -131,7 +132,9 @@ public final class SessionFactory implements HandlerFactory, LocalHosting {
     /** Adds a new session to the server's, on probation if there are too many. Only memcached's can be refused. */
     boolean register(Session session) {
         long most = server.settings().network.maxClients.longValue() + reserve.size();
-        if (session.connection.isNearTransportLimit() || !server.clients().add(session.client(), most)) {
+        if (session.connection.isNearTransportLimit()
+                || !SharedHeap.PROCESS.hasRoomForClient()
+                || !server.clients().add(session.client(), most)) {
             if (session instanceof MemcachedSession) {
                 return false;
             }

@@ -249,14 +249,9 @@ class Client implements ConnectionHandler {
         return activity.commands - commandsWhenIdle == 1 && input.isEmpty();
     }
 
-    /** Returns the memory of its own session's unread replies. Shared connections have {@link #window} instead. */
-    long sessionBytes() {
-        return 0;
-    }
-
     /** Counts the memory that stays as long as the client likes: incomplete or queued requests, and unread replies. */
     private void claimUnfinished() {
-        long owned = (long) input.capacity() + transaction.queuedCapacity() + sessionBytes();
+        long owned = (long) input.capacity() + transaction.queuedCapacity() + output.capacity();
         long bytes = broken || owned <= UNCOUNTED_BYTES ? 0 : owned;
         if (bytes == claimedBytes) {
             return;

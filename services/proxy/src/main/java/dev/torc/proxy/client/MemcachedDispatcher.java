@@ -161,6 +161,7 @@ final class MemcachedDispatcher {
                                 VERSION,
                                 loop.proxy().clients(),
                                 loop.settings().clientsMax()));
+        text.append("STAT time " + System.currentTimeMillis() / 1_000 + "\r\n");
         ofNodes.forEach((name, value) -> text.append("STAT " + name + " " + value + "\r\n"));
         return text.append("END").toString();
     }

@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.heap.SharedHeap;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.tenant.NodeUsers;
 import dev.torc.proxy.tenant.Tenant;
@@ -239,7 +240,7 @@ public final class ProxyState {
 
     /** Counts a new client. Returns false if there are too many. */
     boolean clientComes() {
-        if (clients.incrementAndGet() > settings.clientsMax()) {
+        if (clients.incrementAndGet() > settings.clientsMax() || !SharedHeap.PROCESS.hasRoomForClient()) {
             clients.decrementAndGet();
             return false;
         }

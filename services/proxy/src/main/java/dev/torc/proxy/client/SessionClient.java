@@ -387,11 +387,6 @@ final class SessionClient extends Client implements SessionCarrier {
     }
 
     @Override
-    long sessionBytes() {
-        return session == null ? 0 : output.capacity();
-    }
-
-    @Override
     boolean hasUnreadReplies() {
         return super.hasUnreadReplies() || session != null && !session.wantsOutput();
     }

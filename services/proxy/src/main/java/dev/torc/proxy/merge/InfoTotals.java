@@ -54,6 +54,7 @@ public record InfoTotals(List<InfoReply> primaries) {
         stats.put("cmd_get", sum("keyspace_hits") + sum("keyspace_misses"));
         stats.put("get_hits", sum("keyspace_hits"));
         stats.put("get_misses", sum("keyspace_misses"));
+        stats.put("total_connections", sum("total_connections_received"));
         stats.put("bytes_read", sum("total_net_input_bytes"));
         stats.put("bytes_written", sum("total_net_output_bytes"));
         stats.put("limit_maxbytes", limit());

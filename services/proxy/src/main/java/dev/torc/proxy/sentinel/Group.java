@@ -133,13 +133,17 @@ record Group(
         return fields;
     }
 
-    String info() {
+    String info(long uptimeSeconds, int clients) {
         return """
                 # Server
                 redis_version:%s
                 redis_mode:sentinel
                 run_id:%s
                 tcp_port:%d
+                uptime_in_seconds:%d
+
+                # Clients
+                connected_clients:%d
 
                 # Sentinel
                 sentinel_masters:1
@@ -151,7 +155,15 @@ record Group(
                 sentinel_simulate_failure_flags:0
                 master0:name=%s,status=ok,address=%s,slaves=%d,sentinels=%d
                 """.formatted(
-                        RedisVersion.TEXT, self.id(), self.port, name, master, replicas.size(), sentinels.size() + 1)
+                        RedisVersion.TEXT,
+                        self.id(),
+                        self.port,
+                        uptimeSeconds,
+                        clients,
+                        name,
+                        master,
+                        replicas.size(),
+                        sentinels.size() + 1)
                 .replace("\n", "\r\n");
     }
 }

@@ -47,6 +47,7 @@ public final class Sentinel {
     private final NetworkMemory.Budget budget = new NetworkMemory.Budget(MEMORY_BYTES);
     private final Map<EventLoop, Buffers> buffers = new ConcurrentHashMap<>();
     private final Set<SentinelClient> clients = ConcurrentHashMap.newKeySet();
+    private final long startedNs = System.nanoTime();
     private final AtomicLong ids = new AtomicLong();
     private @Nullable Shard announced;
     private volatile @Nullable Group machines;
@@ -69,6 +70,14 @@ public final class Sentinel {
         this.pages = pages;
         this.isReady = isReady;
         this.topology = topology;
+    }
+
+    long uptimeSeconds() {
+        return (System.nanoTime() - startedNs) / 1_000_000_000;
+    }
+
+    int clients() {
+        return clients.size();
     }
 
     public int port() {

@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,22 @@ final class SentinelCommands {
     private static final int SUBSCRIBED_BYTES_MAX = 1024;
 
     private static final int SUBSCRIPTION_OVERHEAD_BYTES = 48;
+
+    private static final Map<String, Integer> ARITIES = Map.ofEntries(
+            Map.entry("acl", -2),
+            Map.entry("auth", -2),
+            Map.entry("client", -2),
+            Map.entry("command", -1),
+            Map.entry("hello", -1),
+            Map.entry("info", -1),
+            Map.entry("ping", -1),
+            Map.entry("psubscribe", -2),
+            Map.entry("punsubscribe", -1),
+            Map.entry("quit", -1),
+            Map.entry("role", 1),
+            Map.entry("sentinel", -2),
+            Map.entry("subscribe", -2),
+            Map.entry("unsubscribe", -1));
 
     private final Sentinel sentinel;
     private final long id;
@@ -59,16 +77,60 @@ final class SentinelCommands {
             case "auth", "quit" -> Answer.OK;
             case "role" ->
                 out.array(2).bulk("sentinel").array(1).bulk(group.name()).bytes();
-            case "info" -> out.verbatim(group.info()).bytes();
+            case "info" ->
+                out.verbatim(group.info(sentinel.uptimeSeconds(), sentinel.clients()))
+                        .bytes();
             case "client" -> client(arguments, out);
+            case "command" -> command(arguments, out);
             case "acl" ->
-                arguments.getFirst().equalsIgnoreCase("whoami")
-                        ? out.bulk("default").bytes()
-                        : unknown(arguments);
+                switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
+                    case "whoami" -> out.bulk("default").bytes();
+                    case "users" -> out.array(1).bulk("default").bytes();
+                    case "log" -> out.array(0).bytes();
+                    default -> unknown(arguments);
+                };
             default ->
                 Answer.error(
                         "ERR unknown command '" + words.getFirst() + "'. This port serves only Sentinel discovery");
         };
+    }
+
+    private static byte[] command(List<String> arguments, Answer out) {
+        String asked = arguments.isEmpty() ? "info" : arguments.getFirst().toLowerCase(Locale.ROOT);
+        List<String> names = arguments.size() > 1
+                ? arguments.subList(1, arguments.size())
+                : List.copyOf(new TreeSet<>(ARITIES.keySet()));
+        switch (asked) {
+            case "count" -> out.integer(ARITIES.size());
+            case "docs" -> out.map(0);
+            case "list" -> ARITIES.keySet().forEach(out.array(ARITIES.size())::bulk);
+            case "info" -> {
+                out.array(names.size());
+                names.forEach(name -> describe(name.toLowerCase(Locale.ROOT), out));
+            }
+            default -> {
+                return unknown(arguments);
+            }
+        }
+        return out.bytes();
+    }
+
+    private static void describe(String name, Answer out) {
+        if (ARITIES.get(name) instanceof Integer arity) {
+            out.array(10)
+                    .bulk(name)
+                    .integer(arity)
+                    .array(0)
+                    .integer(0)
+                    .integer(0)
+                    .integer(0)
+                    .array(0)
+                    .array(0)
+                    .array(0)
+                    .array(0);
+        } else {
+            out.nullValue();
+        }
     }
 
     /** There are no keys to track and no clients to evict, so those settings are accepted without effect. */

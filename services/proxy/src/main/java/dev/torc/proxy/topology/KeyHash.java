@@ -162,7 +162,7 @@ public enum KeyHash {
             Arrays.fill(state, 0xdeadbeef + length + 13);
             for (int done = 0; done < length; done += 12) {
                 for (int i = 0; i < 3; i++) {
-                    state[i] += word(key + done + 4 * i, Math.clamp(length - done - 4 * i, 0, 4));
+                    state[i] += word(key + done + 4L * i, Math.clamp(length - done - 4L * i, 0, 4));
                 }
                 for (int i = 0; done + 12 < length && i < MIX.length; i++) {
                     int before = state[(i + 2) % 3];

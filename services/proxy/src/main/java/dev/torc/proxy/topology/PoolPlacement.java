@@ -60,7 +60,7 @@ public final class PoolPlacement implements Placement {
                 hashed = close - open - 1;
             }
         }
-        return serverOfHash.applyAsInt(hash.of(from, hashed));
+        return serverOfHash.applyAsInt(hashed == 0 ? 0 : hash.of(from, hashed));
     }
 
     private static int find(long key, int from, int length, char wanted) {

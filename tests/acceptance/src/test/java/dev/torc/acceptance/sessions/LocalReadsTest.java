@@ -448,6 +448,11 @@ class LocalReadsTest {
     }
 
     @Test
+    void aReplicaAcceptsWatchButLeavesItsTransactionToThePrimary() {
+        assertThat(say(replica, "WATCH w; MULTI; GET w; EXEC")).startsWith("+OK +OK +QUEUED -MOVED ");
+    }
+
+    @Test
     void aTrackingClientDoesNotKeepAFetchedValue() {
         say(primary, "DEL h; HSET h f v");
         say(replica, "HELLO 3; CLIENT TRACKING ON");

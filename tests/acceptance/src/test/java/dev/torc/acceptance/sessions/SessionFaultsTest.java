@@ -6,6 +6,7 @@ import static dev.torc.acceptance.sessions.SessionsTest.post;
 import static dev.torc.acceptance.sessions.SessionsTest.read;
 import static dev.torc.acceptance.sessions.SessionsTest.say;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.sessions.SessionCluster.Machine;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -86,8 +87,25 @@ class SessionFaultsTest {
             assertThat(read(client, 2)).startsWith("-UNCERTAIN").endsWith("$1 v");
             assertThat(say(client, "CLIENT ID; INCR n")).isEqualTo(id + " :2");
             assertThat(read(events, 1)).contains("+sdown", "@ mymaster");
-            assertThat(say(sentinel, "SENTINEL REPLICAS mymaster")).contains("s_down,slave");
+            assertThat(say(sentinel, "SENTINEL REPLICAS mymaster")).contains("s_down,slave", "s-down-time");
             assertThat(say(sentinel, "SENTINEL SENTINELS mymaster")).contains("s_down,sentinel");
+        }
+    }
+
+    @Test
+    void aScriptThatMayWriteWaitsLikeSetWhileTheManagerIsAway(@TempDir Path home) throws IOException {
+        try (SessionCluster cluster = new SessionCluster(home, 3_000, 5_000)) {
+            RespConnection writer = connect(cluster.replica().port());
+            RespConnection reader = connect(cluster.replica().port());
+            RespConnection node = connect(cluster.primary().node().port());
+            cluster.stopManager();
+            await().until(() -> say(node, "SET k v").startsWith("-CLUSTERDOWN"));
+
+            post(writer, "EVAL \"local call = redis.call return call('incr', KEYS[1])\" 1 n");
+
+            assertThat(say(reader, "EVAL \"return redis.call('get', KEYS[1])\" 1 k"))
+                    .isEqualTo("$1 v");
+            assertThat(writer.readUntilQuiet(1_000)).isEmpty();
         }
     }
 

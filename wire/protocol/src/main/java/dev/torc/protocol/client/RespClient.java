@@ -251,7 +251,7 @@ public final class RespClient implements AutoCloseable {
                 onGrowth.accept(2L * length);
                 reply = Arrays.copyOf(reply, 2 * length);
             }
-            int read = from.read(reply, length, reply.length - length);
+            int read = from.read(reply, length, Math.min(reply.length - length, 64 << 10));
             if (read < 0) {
                 throw new EOFException("the server closed the connection");
             }

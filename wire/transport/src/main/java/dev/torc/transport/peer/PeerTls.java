@@ -1,7 +1,11 @@
 package dev.torc.transport.peer;
 
+import dev.torc.text.TextFile;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,31 @@ public record PeerTls(Supplier<List<String>> passwords, Supplier<PeerTlsMode> mo
         public String toString() {
             return "a password";
         }
+    }
+
+    private record InFile(Path file, String first) implements Supplier<List<String>> {
+        @Override
+        public List<String> get() {
+            try {
+                return List.of(Files.isRegularFile(file) ? TextFile.password(file) : first);
+            } catch (IOException _) {
+                return List.of(first);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return file.toString();
+        }
+    }
+
+    /**
+     * Follows a password file through a rotation, for a process that runs for long and is not told to reload.
+     *
+     * @param first what the file had at the start, which stays in use if it is a pipe
+     */
+    public static PeerTls following(@Nullable Path file, @Nullable String first) {
+        return file == null || first == null ? of(first) : accepting(new InFile(file, first));
     }
 
     /** @param password null or empty for none */

@@ -259,7 +259,7 @@ final class KeyUse {
                 : null;
     }
 
-    private static boolean isRedis(Expression expression) {
+    static boolean isRedis(Expression expression) {
         return expression instanceof Expression.Global global
                 && (global.name().equals(REDIS) || global.name().equals(SERVER));
     }

@@ -31,13 +31,19 @@ final class WriteUse extends SyntaxWalk {
         }
         mayWrite |= !(KeyUse.constantText(call.arguments().getFirst()) instanceof String name
                 && commands.table().lookup(name) instanceof CommandSpec spec
-                && !spec.isWrite());
+                && !spec.isWrite()
+                && !spec.hasSubcommands());
         expressions(call.arguments());
     }
 
     @Override
     void expression(@Nullable Expression expression) {
-        mayWrite |= expression != null && KeyUse.isCall(expression); // an alias, such as: local call = redis.call
-        super.expression(expression);
+        if (expression instanceof Expression.Index index && KeyUse.isRedis(index.object())) {
+            mayWrite |= KeyUse.isCall(index) || KeyUse.constantText(index.key()) == null; // local call = redis.call
+        } else if (expression != null && KeyUse.isRedis(expression)) {
+            mayWrite = true;
+        } else {
+            super.expression(expression);
+        }
     }
 }
