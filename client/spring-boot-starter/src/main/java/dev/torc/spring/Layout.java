@@ -17,8 +17,9 @@ interface Layout {
         return true;
     }
 
-    /** Removes the entries that Torc's client has not written. */
-    default void clearOthers() {}
+    default void clear(dev.torc.client.Cache<Object, Object> cache) {
+        cache.invalidateAll();
+    }
 
     default Cache decorate(Cache cache) {
         return cache;

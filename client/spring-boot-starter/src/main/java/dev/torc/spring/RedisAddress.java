@@ -26,7 +26,7 @@ record RedisAddress(Binder binder) {
 
     /** A connection factory takes precedence, because it may ignore the properties. */
     RedisURI[] uris(ApplicationContext context) {
-        if (text("ssl.bundle") != null) {
+        if (text("ssl.bundle") != null && !"false".equalsIgnoreCase(text("ssl.enabled"))) {
             throw new IllegalStateException(
                     PREFIX + "ssl.bundle is not supported. Put its CA into the JVM's trust store,"
                             + " and set torc.uris to a rediss:// address");

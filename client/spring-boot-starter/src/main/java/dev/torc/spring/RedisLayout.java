@@ -95,8 +95,9 @@ final class RedisLayout extends RedisCache implements Layout, ValueCodec<Object>
         return isAllowNullValues();
     }
 
+    /** Scans like Spring, because the entries of instances without the starter lack the cache's tag. */
     @Override
-    public void clearOthers() {
+    public void clear(dev.torc.client.Cache<Object, Object> cache) {
         invalidate();
     }
 

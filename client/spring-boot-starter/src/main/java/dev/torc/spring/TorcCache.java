@@ -149,7 +149,6 @@ final class TorcCache extends AbstractValueAdaptingCache {
 
     @Override
     public void clear() {
-        layout.clearOthers();
-        cache.invalidateAll();
+        layout.clear(cache);
     }
 }
