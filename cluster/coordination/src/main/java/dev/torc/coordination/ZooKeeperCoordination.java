@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * one at a time.
  */
 public final class ZooKeeperCoordination implements Coordination, AutoCloseable {
+    /** The beginning of the {@link #problem} with a password that is not accepted. */
+    public static final String WRONG_PASSWORD = "ZooKeeper refuses the password";
+
     /** Maximum size of all values in a commit in bytes. ZooKeeper refuses requests of 1 MB, paths included. */
     public static final int MAX_COMMIT_BYTES = 800 * 1024;
 
@@ -438,8 +441,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     }
 
     private void reportPassword() {
-        report("ZooKeeper refuses the password for " + root
-                + " (expected: the one that the cluster was first started with)");
+        report(WRONG_PASSWORD + " for " + root + " (expected: the cluster's current one)");
     }
 
     private void serve(ZooKeeperSession next, String server) {

@@ -424,6 +424,9 @@ public final class ClusterObserver implements AutoCloseable {
 
     private IOException unreachable() {
         String reason = coordination.problem();
+        if (reason != null && reason.startsWith(ZooKeeperCoordination.WRONG_PASSWORD)) {
+            return new IOException(reason + ". Check --password-file");
+        }
         return new IOException("no majority of the managers answers at " + settings.servers()
                 + (reason == null ? "" : " (" + reason + ")")
                 + ". Start them, or give their addresses with --managers or TORC_MANAGERS"

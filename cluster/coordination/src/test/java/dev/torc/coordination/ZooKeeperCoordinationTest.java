@@ -74,7 +74,7 @@ class ZooKeeperCoordinationTest {
             Awaitility.await()
                     .untilAsserted(() -> assertThat(stranger.problem())
                             .isEqualTo("ZooKeeper refuses the password for /torc/guarded"
-                                    + " (expected: the one that the cluster was first started with)"));
+                                    + " (expected: the cluster's current one)"));
             assertThat(Blocking.commit(stranger, Blocking.create("/b", ""))).isEqualTo(Outcome.UNAVAILABLE);
         }
     }

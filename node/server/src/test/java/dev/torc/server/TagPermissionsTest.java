@@ -22,6 +22,8 @@ class TagPermissionsTest {
             ~shop:*          | INVALIDATE TAG cache:sho               | false
             ~shop:7*         | INVALIDATE TAG cache:shop              | false
             ~cache:*         | INVALIDATE TAG cache:shop              | false
+            ~cache:*         | INVALIDATE TAG cache:product:17        | true
+            ~shop:*          | INVALIDATE TAG cache:shop:17           | false
             ~shop:*          | SET shop:1 v TAGS 2 shop:a shop:b EX 9 | true
             ~shop:*          | SET shop:1 v EX 9 tags 2 shop:a b      | false
             ~shop:*          | SET shop:1 tags                        | true

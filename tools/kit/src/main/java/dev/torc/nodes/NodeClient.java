@@ -96,8 +96,8 @@ public final class NodeClient implements AutoCloseable {
     private IOException named(IOException e) {
         if (TlsClient.isWrongName(e)) {
             return new IOException(
-                    address + ": " + e.getMessage()
-                            + " Connect by a name that the certificate has, or skip this check with --tls-any-name",
+                    address + ": " + String.valueOf(e.getMessage()).replaceFirst("\\.$", "")
+                            + ". Connect by a name that the certificate has, or skip this check with --tls-any-name",
                     e);
         }
         return e instanceof ErrorReplyException error

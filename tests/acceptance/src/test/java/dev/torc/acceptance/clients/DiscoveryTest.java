@@ -78,7 +78,7 @@ class DiscoveryTest {
                 assertThat(fields(torc.call("HELLO", protocol), "version|id"))
                         .isEqualTo(fields(real.call("HELLO", protocol), "version|id"));
                 for (String line : """
-                        CLIENT GETNAME; CLIENT NO-EVICT on; CLIENT GETREDIR; ACL WHOAMI; SENTINEL CKQUORUM mymaster;
+                        CLIENT GETNAME; CLIENT NO-EVICT on; CLIENT GETREDIR; ACL WHOAMI; ACL USERS; SENTINEL CKQUORUM mymaster;
                         SENTINEL CKQUORUM x; SENTINEL PENDING-SCRIPTS; SENTINEL CONFIG GET announce-port;
                         SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 1 0 *; CLIENT TRACKING on OPTIN; CLIENT TRACKING off;
                         PING; PING x; ROLE; HELLO 4; CLIENT SETNAME a; CLIENT GETNAME; SENTINEL; SENTINEL MASTER; SENTINEL MASTERS x;

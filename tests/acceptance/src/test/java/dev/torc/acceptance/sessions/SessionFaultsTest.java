@@ -6,9 +6,9 @@ import static dev.torc.acceptance.sessions.SessionsTest.post;
 import static dev.torc.acceptance.sessions.SessionsTest.read;
 import static dev.torc.acceptance.sessions.SessionsTest.say;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.sessions.SessionCluster.Machine;
+import dev.torc.client.Torc;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
@@ -16,6 +16,7 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
@@ -89,6 +90,27 @@ class SessionFaultsTest {
             assertThat(read(events, 1)).contains("+sdown", "@ mymaster");
             assertThat(say(sentinel, "SENTINEL REPLICAS mymaster")).contains("s_down,slave", "s-down-time");
             assertThat(say(sentinel, "SENTINEL SENTINELS mymaster")).contains("s_down,sentinel");
+        }
+    }
+
+    @Test
+    void theJavaClientAsksSentinelsAndAFormerMasterIsListedAsDown(@TempDir Path home) throws IOException {
+        try (SessionCluster cluster = new SessionCluster(home)) {
+            Machine former = cluster.primary();
+            String address = "redis-sentinel://%s@%s:%d#mymaster"
+                    .formatted(SessionCluster.APPLICATION_PASSWORD, SessionCluster.HOST, former.sentinelPort());
+            try (Torc torc =
+                    Torc.builder(address).timeout(Duration.ofSeconds(30)).connect()) {
+                torc.cache("users", String.class).build().put("7", "Ann");
+            }
+            assertThat(say(connect(former.port()), "GET users:7")).isEqualTo("$3 Ann");
+
+            RespConnection sentinel = connect(former.sentinelPort());
+            cluster.failOver();
+
+            await().untilAsserted(() -> assertThat(
+                            sentinel.call("SENTINEL", "REPLICAS", "mymaster").items())
+                    .anySatisfy(replica -> assertThat(replica.wire()).contains("\n" + former.port() + "\r", "s_down")));
         }
     }
 

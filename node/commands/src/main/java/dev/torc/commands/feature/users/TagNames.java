@@ -3,6 +3,7 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.memory.Memory;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -51,6 +52,9 @@ final class TagNames {
 
     private static boolean allows(List<KeyPattern> patterns, long tag, int length) {
         boolean isOfCache = length > OF_CACHE.length && KeyPattern.startsWith(tag, length, OF_CACHE, OF_CACHE.length);
+        for (int i = OF_CACHE.length; isOfCache && i < length; i++) {
+            isOfCache = Memory.getByte(tag + i) != ':'; // no cache has a colon in its name
+        }
         for (int p = 0; p < patterns.size(); p++) {
             KeyPattern pattern = patterns.get(p);
             if (isOfCache
