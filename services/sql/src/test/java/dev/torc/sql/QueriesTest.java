@@ -200,6 +200,10 @@ class QueriesTest extends WithShop {
         assertThat(shop.query("", "select sum(n) from " + large)).isEqualTo("18000000000000000000");
         assertThat(shop.query("", "select max(s) from (select sum(n) over () s from " + large + ")"))
                 .isEqualTo("18000000000000000000");
+        assertThat(shop.query(
+                        "",
+                        "select avg(n), stddev_pop(n), covar_pop(n, n), sum(distinct n) from (values (1), (3)) t(n)"))
+                .isEqualTo("2.0 1.0 1.0 4");
         for (String term : List.of("n + n", "n * 2", "-n - n")) {
             assertThatThrownBy(() -> shop.query("", "select " + term + " from " + large))
                     .hasMessageContaining("overflow");

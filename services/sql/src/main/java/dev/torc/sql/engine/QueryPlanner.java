@@ -115,6 +115,7 @@ final class QueryPlanner extends CalcitePrepareImpl {
                 (_, plan, _, _, _) ->
                         plan.accept(new ConvertToChecked(plan.getCluster().getRexBuilder(), true)),
                 Programs.decorrelate(),
+                (_, plan, _, _, _) -> IntegerSums.in(plan),
                 Programs.of(
                         HepProgram.builder().addRuleCollection(downward).build(),
                         true,

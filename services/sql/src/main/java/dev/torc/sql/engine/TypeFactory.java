@@ -48,6 +48,11 @@ final class TypeFactory extends JavaTypeFactoryImpl {
             }
 
             @Override
+            public RelDataType deriveCovarType(RelDataTypeFactory types, RelDataType first, RelDataType second) {
+                return deriveAvgAggType(types, first);
+            }
+
+            @Override
             public RelDataType deriveSumType(RelDataTypeFactory types, RelDataType argument) {
                 return SqlTypeUtil.isIntType(argument)
                         ? retyped(types, argument, SqlTypeName.DECIMAL) // a BIGINT would overflow silently
@@ -56,7 +61,7 @@ final class TypeFactory extends JavaTypeFactoryImpl {
         });
     }
 
-    private static RelDataType retyped(RelDataTypeFactory types, RelDataType type, SqlTypeName name) {
+    static RelDataType retyped(RelDataTypeFactory types, RelDataType type, SqlTypeName name) {
         return types.createTypeWithNullability(types.createSqlType(name), type.isNullable());
     }
 
