@@ -12,6 +12,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -174,10 +175,7 @@ public final class Logging {
         appender.addFilter(denying(_ -> root.getLevel() == Level.OFF)); // also for libraries that have their own levels
         appender.addFilter(denying(event -> isFailedHandshake(event) || isLostLeader(event)));
         appender.addFilter(new FloodFilter(
-                CompletableFuture.delayedExecutor(FLOOD_SECONDS, TimeUnit.SECONDS),
-                (lines, message) -> root.atLevel(
-                                org.slf4j.event.Level.valueOf(message.level().toString()))
-                        .log("Omitted {} more lines in {} s like: {}", lines, FLOOD_SECONDS, message.format())));
+                CompletableFuture.delayedExecutor(FLOOD_SECONDS, TimeUnit.SECONDS), Logging::reportOmitted));
         appender.start();
         var before = root.getAppender(OUTPUT);
         root.addAppender(appender);
@@ -185,6 +183,16 @@ public final class Logging {
             root.detachAppender(before);
             before.stop();
         }
+    }
+
+    private static void reportOmitted(long lines, FloodFilter.Message message) {
+        root(context())
+                .atLevel(org.slf4j.event.Level.valueOf(message.level().toString()))
+                .log(
+                        "Omitted {} in {} s like: {}",
+                        Plural.of(lines, "more line"),
+                        FLOOD_SECONDS,
+                        message.format().replace("{}", "..."));
     }
 
     /** Without a quorum, ZooKeeper throws while it counts a failed TLS handshake, such as a port probe. */

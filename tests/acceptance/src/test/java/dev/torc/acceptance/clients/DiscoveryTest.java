@@ -160,10 +160,14 @@ class DiscoveryTest {
                     "SENTINEL SET mymaster quorum 1",
                     "PUBLISH +switch-master x",
                     "GET a",
-                    "CLIENT LIST",
+                    "CLIENT KILL ID 1",
                     "ACL LIST",
                     "SHUTDOWN")) {
                 assertThat(client.call(line.split(" ", -1)).text()).as(line).startsWith("ERR unknown");
+            }
+            try (RespConnection other = connect(machines.sentinelPort(0))) {
+                other.expect("CLIENT", "SETNAME", "unlisted");
+                assertThat(client.call("CLIENT", "LIST").text()).hasLineCount(1).doesNotContain("unlisted");
             }
             assertThat(client.call("SUBSCRIBE", "x".repeat(2000)).text()).startsWith("ERR too many");
             assertThat(client.callAll(Collections.nCopies(1000, List.of("PING"))))

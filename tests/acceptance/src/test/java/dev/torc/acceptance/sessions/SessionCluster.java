@@ -43,7 +43,7 @@ import org.awaitility.core.ConditionFactory;
 /** A manager and one shard of two nodes in this process. Each node runs a proxy, and is reached through a forwarder. */
 public final class SessionCluster implements AutoCloseable {
     public static final String HOST = "127.0.0.1";
-    public static final String ADMIN_PASSWORD = "admin-password";
+    public static final String ADMIN_PASSWORD = "word-of-admins";
     static final String APPLICATION_PASSWORD = "application-password";
 
     private static final String MANAGER_PASSWORD = "manager-password";

@@ -119,9 +119,11 @@ class SessionFaultsTest {
         try (SessionCluster cluster = new SessionCluster(home, 3_000, 5_000)) {
             RespConnection writer = connect(cluster.replica().port());
             RespConnection reader = connect(cluster.replica().port());
-            RespConnection node = connect(cluster.primary().node().port());
+            int node = cluster.primary().node().port();
+            reader.expect("SET", "k", "v");
             cluster.stopManager();
-            await().until(() -> say(node, "SET k v").startsWith("-CLUSTERDOWN"));
+            // The write that meets the end of the lease is UNCERTAIN, which closes its connection.
+            await().until(() -> say(connect(node), "SET other v").startsWith("-CLUSTERDOWN"));
 
             post(writer, "EVAL \"local call = redis.call return call('incr', KEYS[1])\" 1 n");
 

@@ -140,12 +140,12 @@ class SessionsTest {
         }
         assertThat(say(client, "CONFIG GET *"))
                 .contains("maxmemory-policy")
-                .doesNotContain("admin-password", "manager-password");
+                .doesNotContain(SessionCluster.ADMIN_PASSWORD, "manager-password");
         assertThat(say(client, "CONFIG SET notify-keyspace-events Egx")).isEqualTo("+OK");
         assertThat(say(client, "RESET; GET k; AUTH wrong; GET k")).matches("\\+RESET -NOAUTH.* -WRONGPASS.* -NOAUTH.*");
 
         int length = isLocal ? 77 : 78;
-        assertThat(say(client, "AUTH admin-password; CONFIG SET slowlog-max-len " + length))
+        assertThat(say(client, "AUTH " + SessionCluster.ADMIN_PASSWORD + "; CONFIG SET slowlog-max-len " + length))
                 .isEqualTo("+OK +OK");
         assertThat(say(
                         connect(cluster.replica().node().port(), SessionCluster.ADMIN_PASSWORD),
