@@ -95,6 +95,9 @@ final class Stage implements AutoCloseable {
                 .append(FileNames.value(folder.resolve(SOCKET)))
                 .append("\"\n");
         real.get(SHARED_SETTINGS).forEach(pair -> text.append(pair.name() + " " + pair.value() + "\n"));
+        if (real.memory.compression.is("auto")) {
+            text.append("compression no\n"); // the stage fills up, but the real server may never need zstd
+        }
         Settings settings = new Settings(FileNames.value(folder));
         settings.load(text.toString(), _ -> "", _ -> false);
         for (Settings.Pair pair : real.get(hasTls ? TLS_SETTINGS : List.of())) {

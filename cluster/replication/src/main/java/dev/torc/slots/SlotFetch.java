@@ -345,6 +345,7 @@ final class SlotFetch implements Runnable {
     }
 
     private void makeRoom(long bytes) throws IOException {
+        keyspace.compressIfFull(bytes);
         if (keyspace.compressionFor(sourceCompression != 0) instanceof Compression compression) {
             compression.expectImport(sourceCompression, bytes);
         }

@@ -6,7 +6,9 @@ import dev.torc.journal.Journal;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalFiles;
 import dev.torc.storage.Storage;
+import dev.torc.store.Compression;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,9 @@ final class JournalBase {
     /** How much of {@link Journal#bytesWritten} the newest base replaces. */
     private volatile long writtenBefore;
 
+    /** When the compression dictionaries of the base that is being written were trained. */
+    private volatile List<Long> trainingTimes = List.of();
+
     JournalBase(ServerState server, DataDirectory data, LiveJournal live, NewestFiles newest) {
         this.server = server;
         this.data = data;
@@ -56,8 +61,9 @@ final class JournalBase {
      */
     long writeFirst(JournalDirectory directory, SnapshotJob job) throws IOException {
         long position = directory.positionBehind();
-        bytes = job.run(directory.storage(), JournalDirectory.TEMPORARY, server.wallMs(), () -> {});
+        bytes = job.run(directory.storage(), JournalDirectory.TEMPORARY, server.wallMs(), this::noteDictionaries);
         newest.installFirstBase(directory, position);
+        dictionariesSaved();
         JournalFiles.setAside(directory.storage()); // the base has all of theirs that can be read
         writtenBefore = 0;
         bytesAfterRewrite = bytes;
@@ -116,6 +122,7 @@ final class JournalBase {
                 job.cancel();
                 return;
             }
+            noteDictionaries();
             cut[0] = journal.endPosition();
             cut[1] = journal.bytesWritten() + journal.endPosition() - journal.writtenPosition();
         });
@@ -126,6 +133,7 @@ final class JournalBase {
             directory.install(cut[0]);
         }
         journal.releaseBefore(cut[0]);
+        dictionariesSaved();
         bytes = written;
         writtenBefore = cut[1];
         bytesAfterRewrite = journalBytes();
@@ -147,6 +155,26 @@ final class JournalBase {
             live.wake();
             throttle.await(EPOCHS_WAIT_NS, () -> false);
         }
+    }
+
+    // ---- compression dictionaries
+
+    private void noteDictionaries() {
+        trainingTimes = server.keyspace().compression() instanceof Compression used
+                ? used.dictionaries().trainingTimes()
+                : List.of();
+    }
+
+    private void dictionariesSaved() {
+        if (server.keyspace().compression() instanceof Compression used) {
+            used.dictionaries().saved(trainingTimes);
+        }
+    }
+
+    /** Whether a rewrite would remove a dictionary that may have fragments of values which were deleted long ago. */
+    boolean hasExpiredDictionary() {
+        return server.keyspace().compression() instanceof Compression used
+                && used.dictionaries().isRewriteDue(server.wallMs());
     }
 
     // ---- how much there is

@@ -81,7 +81,8 @@ final class SaveRules {
     }
 
     /**
-     * Whether the journal has no base, and so does not count, or has grown too much behind it.
+     * Whether the journal has no base, and so does not count, has grown too much behind it, or holds an expired
+     * compression dictionary.
      *
      * @param failures rewrites that failed since one succeeded
      * @param triedMs when the last one ended, Unix milliseconds
@@ -94,12 +95,16 @@ final class SaveRules {
         if (base.bytes() == 0) {
             return failures == 0 || sinceTriedMs >= RETRY_SAVE_MS;
         }
-        long percentage = settings.rewritePercentage.longValue();
-        if (percentage == 0) {
-            return false;
-        }
         long retryMs = RETRY_REWRITE_MS << Math.min(failures, RETRY_DOUBLINGS_MAX);
         if (failures > 0 && sinceTriedMs < retryMs) {
+            return false;
+        }
+        if (base.hasExpiredDictionary()) {
+            log.info("Rewriting the journal to remove an expired compression dictionary");
+            return true;
+        }
+        long percentage = settings.rewritePercentage.longValue();
+        if (percentage == 0) {
             return false;
         }
         long bytes = base.journalBytes();

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class CompressionThread implements Compression.Host, AutoCloseable {
     private static final long TICK_NS = 1_000_000_000;
     private static final long IDLE_NS = 100_000_000;
-    private static final long SNAPSHOT_WAIT_NS = 5_000_000;
+    private static final long STALL_NS = 5_000_000;
 
     /** The unused budget that may be saved up for a burst of writes. */
     private static final long MAX_CREDIT_NS = 5 * TICK_NS;
+
+    private static final String ZSTD_ADVICE =
+            "Its temporary directory must be writable and allow execution; choose one with TORC_JAVA_OPTS=-DZstdTempFolder=DIR";
 
     private final ServerState server;
     private final Runnable giveWay;
@@ -32,8 +36,14 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
     private final AtomicBoolean isAwaited = new AtomicBoolean();
     private volatile @Nullable Thread thread;
     private volatile boolean isClosed;
+    private volatile @Nullable Thread trainer;
+    private final AtomicLong trainedNs = new AtomicLong();
+
+    /** False from when the budget runs out until the backlog is gone. */
+    private volatile boolean keepsUp = true;
+
     private long creditNs = MAX_CREDIT_NS;
-    private boolean hasLoggedInheritance;
+    private boolean wasOn;
 
     CompressionThread(ServerState server, Runnable giveWay) {
         this.server = server;
@@ -53,14 +63,17 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
         Compression.Mode mode = Compression.Mode.valueOf(
                 server.settings().memory.compression.choice().toUpperCase(Locale.ROOT));
         try {
-            if (mode != Compression.Mode.NO || server.keyspace().compression() != null) {
-                server.keyspace().useCompression().mode(mode);
-            }
+            server.keyspace().compressionMode(mode);
             return null;
         } catch (LinkageError e) {
             server.log().warn("Cannot load zstd: {}", e.toString());
-            return "compression cannot load zstd. Its temporary directory must be writable and allow execution; choose one with TORC_JAVA_OPTS=-DZstdTempFolder=DIR";
+            return "compression cannot load zstd. " + ZSTD_ADVICE;
         }
+    }
+
+    @Override
+    public void cannotLoad(LinkageError cause) {
+        server.log().warn("Cannot compress values, because zstd failed to load: {}. {}", cause.toString(), ZSTD_ADVICE);
     }
 
     @Override
@@ -72,6 +85,30 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
     public void hurry() {
         isAwaited.set(true);
         LockSupport.unpark(thread);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        trainer = Thread.ofPlatform().name("torc-dictionary").daemon().start(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                server.log().error("Training a compression dictionary failed", e);
+                trainedNs.addAndGet(MAX_CREDIT_NS); // delays the next attempt
+            }
+            trainedNs.addAndGet(threadCpuNs());
+            LockSupport.unpark(thread);
+        });
+    }
+
+    @Override
+    public boolean keepsUp() {
+        return keepsUp;
+    }
+
+    @Override
+    public long wallMs() {
+        return server.wallMs();
     }
 
     @Override
@@ -88,7 +125,7 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
                 if (startNs - tickedNs >= TICK_NS) {
                     tickedNs = startNs;
                     compression.tick();
-                    logInheritance(compression);
+                    logStart(compression);
                 }
                 step(compression);
             } catch (RuntimeException e) {
@@ -100,23 +137,27 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
         }
     }
 
-    private void logInheritance(Compression compression) {
-        if (!hasLoggedInheritance && compression.mode() == Compression.Mode.NO && compression.isOn()) {
-            hasLoggedInheritance = true;
+    private void logStart(Compression compression) {
+        boolean isOn = compression.isOn();
+        if (isOn && !wasOn && compression.mode() == Compression.Mode.AUTO) {
+            server.log().info("Memory is nearly full, so cold values are compressed from now on");
+        } else if (isOn && !wasOn && compression.mode() == Compression.Mode.NO) {
             server.log()
                     .warn(
-                            "Compressing despite 'compression no', because the data was compressed at its source and needs that to fit into maxmemory. Set 'compression yes' here too");
+                            "Compressing despite 'compression no', because the data was compressed at its source and needs that to fit into maxmemory. Give all nodes the same setting");
         }
+        wasOn = isOn;
     }
 
     private void step(Compression compression) {
         long startNs = threadCpuNs();
         boolean hasMore = compression.work(server.random());
         compression.updateNote();
-        creditNs -= threadCpuNs() - startNs;
+        creditNs -= threadCpuNs() - startNs + trainedNs.getAndSet(0);
+        keepsUp = creditNs > 0 && (keepsUp || !hasMore);
         if (isAwaited.getAndSet(false)) {
-            if (!hasMore && compression.awaitsSnapshot()) {
-                awaitSnapshot();
+            if (!hasMore && compression.isStalled()) {
+                awaitProgress();
             }
             server.waitingForRoom().release();
         } else if (!hasMore) {
@@ -127,9 +168,9 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
     }
 
     /** Keeps waiting writers from retrying in a busy loop. Each of them would cut a single park short. */
-    private void awaitSnapshot() {
-        long endNs = System.nanoTime() + SNAPSHOT_WAIT_NS;
-        for (long leftNs = SNAPSHOT_WAIT_NS; leftNs > 0; leftNs = endNs - System.nanoTime()) {
+    private void awaitProgress() {
+        long endNs = System.nanoTime() + STALL_NS;
+        for (long leftNs = STALL_NS; leftNs > 0; leftNs = endNs - System.nanoTime()) {
             LockSupport.parkNanos(this, leftNs);
         }
     }
@@ -139,6 +180,9 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
         isClosed = true;
         if (thread instanceof Thread running) {
             LockSupport.unpark(running);
+            Joining.await(running);
+        }
+        if (trainer instanceof Thread running) {
             Joining.await(running);
         }
     }

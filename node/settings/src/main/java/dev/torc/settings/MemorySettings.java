@@ -59,8 +59,9 @@ public final class MemorySettings extends SettingGroup {
     public final ChoiceSetting compression = choice(
             own(
                     "compression",
-                    "Compress cold strings, hashes and JSON documents in the background; 'forced' compresses all of them, and is for tests only"),
-            "no",
+                    "Compress cold strings, hashes and JSON documents: 'auto' does once memory is nearly full, and 'yes' always. 'forced' is for tests only"),
+            "auto",
+            "auto",
             "no",
             "yes",
             "forced");

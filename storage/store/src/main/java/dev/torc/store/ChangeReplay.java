@@ -213,6 +213,7 @@ public final class ChangeReplay {
             partition.delete(db, key);
             return 0;
         }
+        partition.compressed().changing(key.hash(), record);
         return record;
     }
 
@@ -241,6 +242,7 @@ public final class ChangeReplay {
             throw new DivergedValueException("a patch for " + Patch.valueLength(change.value())
                     + " bytes (expected: a value of at most this length)");
         }
+        partition.compressed().changing(key.hash(), record);
         partition.strings().patch(db, key, record, change.value(), change.valueLength());
     }
 

@@ -123,10 +123,8 @@ public final class CollectionEditor implements AutoCloseable {
             if (collection.kind() == Kind.EXPIRING_HASH) {
                 partition.fields.noteExpiry(db, key.hash(), FieldExpiry.earliestMs(collection));
             }
-            if (collection.count() > sizeBefore) {
+            if (!Record.isCompressed(record)) {
                 partition.compressed().written(db, key.hash(), record);
-            } else if (!Record.isCompressed(record)) {
-                partition.compressed().accessedInPart(db, key.hash(), record);
             }
             if (collection.kind() == Kind.EXPIRING_HASH) {
                 partition.fields.updateOrigin(db, key, record, collection);

@@ -58,10 +58,10 @@ final class CompressedValues {
         }
     }
 
-    /** Like {@link #written}, but the value stays plain while there is room, because more small accesses are likely. */
-    void accessedInPart(int db, long hash, long record) {
-        if (keyspace.compression() != null && queue != null && db != keyspace.hidden()) {
-            queue.accessedInPart(hash, record);
+    /** Takes a record that a write is about to edit or replace, or 0. Call it once per write. */
+    void changing(long hash, long record) {
+        if (queue != null && record != 0 && Record.isCompressed(record)) {
+            queue.usedAtCost(hash, Record.stringLength(record));
         }
     }
 
@@ -127,29 +127,31 @@ final class CompressedValues {
         return Record.valueAddress(record);
     }
 
-    private Dictionary dictionaryOf(long record) {
+    Dictionary dictionaryOf(long record) {
         return Objects.requireNonNull(keyspace.compression())
                 .dictionaries()
                 .get(StoredForm.dictionary(Record.trailer(record)));
     }
 
     /**
-     * Counts a read of a compressed record, and returns the record to read. A hot value becomes plain if it fits
-     * without an eviction. One that is read in part does while there is plenty of room, and with compression off any
-     * value does.
+     * Counts a read of a compressed record, and returns the record to read. A hot value becomes plain if there is room
+     * for it, and with compression off any value does.
      *
      * @param mayReplace false if the caller still holds the record from an earlier lookup
      */
     long forReading(int db, Key key, long record, boolean isInPart, boolean mayReplace) {
         reads++;
-        return mayReplace ? promote(db, key, record, isInPart) : record;
+        if (isInPart && queue != null) {
+            queue.usedAtCost(key.hash(), Record.stringLength(record));
+        }
+        return mayReplace ? promote(db, key, record) : record;
     }
 
     /** Counts a search result as a use of its value, which becomes plain once it is hot. */
     void foundBySearch(int db, Key key, long record) {
         used(key.hash(), record);
         if (Record.isCompressed(record)) {
-            promote(db, key, record, false);
+            promote(db, key, record);
         }
     }
 
@@ -158,31 +160,34 @@ final class CompressedValues {
         if (!Record.isCompressed(record) || !HashDraft.takes(record)) {
             return false;
         }
-        return !prefersPlain(key, record, true)
-                || keyspace.memory().isShortOf(partition.memory().plainBytes(record) + spareBytes(db, record));
+        return !prefersPlain(key, record)
+                || keyspace.memory().isShortOf(partition.memory().plainBytes(record) + spareBytes(key));
     }
 
-    private boolean prefersPlain(Key key, long record, boolean isInPart) {
-        return queue == null
-                ? keyspace.memory().hasPlentyOfRoom(Record.stringLength(record))
-                : queue.isHot(key.hash()) || isInPart && queue.mayDefer(Record.stringLength(record));
+    private boolean prefersPlain(Key key, long record) {
+        return queue == null ? keyspace.memory().hasPlentyOfRoom(Record.stringLength(record)) : queue.isHot(key.hash());
     }
 
-    /** A cache that evicts never has headroom. What this partition has yet to publish must still fit. */
-    private long spareBytes(int db, long record) {
+    /**
+     * Returns how much memory must stay free when a value becomes plain. It is negative if colder entries may be
+     * evicted instead, which the next commands do: for a costly value, or in a cache that evicts anyway.
+     */
+    private long spareBytes(Key key) {
         KeyspaceMemory memory = keyspace.memory();
-        return partition.stats().evicted() > 0 && memory.mayEvict(db, record)
-                ? memory.publishStep()
-                : memory.maxmemory() / Compression.HEADROOM_SHARE;
+        long headroom = memory.maxmemory() / Compression.HEADROOM_SHARE;
+        boolean mayEvict = queue != null
+                && memory.canEvict()
+                && (queue.isCostly(key.hash()) || partition.stats().evicted() > 0);
+        return mayEvict ? -headroom - StoredForm.MAX_LENGTH : headroom;
     }
 
-    private long promote(int db, Key key, long record, boolean isInPart) {
-        if (!prefersPlain(key, record, isInPart)) {
+    private long promote(int db, Key key, long record) {
+        if (!prefersPlain(key, record)) {
             return record;
         }
         KeyspaceMemory memory = keyspace.memory();
         long bytes = partition.memory().plainBytes(record);
-        if (!memory.tryReserveRoom(bytes, spareBytes(db, record))) {
+        if (!memory.tryReserveRoom(bytes, spareBytes(key))) {
             return record;
         }
         try {
@@ -213,11 +218,8 @@ final class CompressedValues {
     /** Replaces a compressed record by a new, plain one, whose value need not be complete yet. */
     long inflated(int db, long hash, long record, long target) {
         if (queue != null) {
-            queue.inflated(hash, record); // first, so that no thread sees the growth without a backlog
+            queue.inflated(hash, record);
         }
-        Objects.requireNonNull(keyspace.compression())
-                .inflation
-                .add((long) Record.stringLength(record) - Record.storedLength(record));
         return replace(db, hash, record, target);
     }
 
@@ -231,6 +233,14 @@ final class CompressedValues {
             } catch (MemoryExhaustedException _) {
                 // The command has succeeded, and its value stays plain.
             }
+        }
+    }
+
+    /** Compresses a key's compressed value again with the current dictionary, without releasing the lock. */
+    void recompress(int db, long hash) {
+        long record = partition.index(db) instanceof Index index ? index.recordWithHash(hash) : 0;
+        if (record != 0 && Record.isCompressed(record)) {
+            compress(db, hash, record, plainAddress(record), Record.stringLength(record));
         }
     }
 

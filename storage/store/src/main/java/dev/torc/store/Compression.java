@@ -8,7 +8,6 @@ import dev.torc.store.compression.HotBudget;
 import dev.torc.store.compression.HotValues;
 import dev.torc.store.compression.Samples;
 import dev.torc.store.compression.StoredForm;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -23,11 +22,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>The usual path</h2>
  *
- * A write stores the plain value and adds its key to a {@link CompressionQueue}. A background thread calls
- * {@link #work}, which compresses queued values unless they are {@linkplain HotValues hot}, trains dictionaries, and
- * recompresses what earlier dictionaries hold. A read decompresses into a buffer and leaves the record as it is. Values
- * that are accessed in parts stay plain while there is room ({@link Inflation}). Without room, a small edit leaves a
- * hash compressed ({@link HashDraft}).
+ * By default, compression is active only while the data would nearly fill the memory in plain form. A write then stores
+ * the plain value and adds its key to a {@link CompressionQueue}. A background thread calls {@link #work}, which
+ * compresses queued values, {@linkplain DictionaryUpkeep replaces dictionaries}, and recompresses what earlier ones
+ * hold. A read decompresses into a buffer and leaves the record as it is, and so does a small edit of a hash
+ * ({@link HashDraft}).
+ *
+ * <p>One rule keeps compression from costing more than it saves: a value stays plain while it is {@linkplain HotValues
+ * hot}. Colder entries are evicted for it if need be, but hot values are compressed before a write is refused.
  *
  * <h2>When memory is short</h2>
  *
@@ -36,15 +38,15 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Threads that load or replicate do the compression themselves ({@link #makeRoomForLoad}).
  *   <li>Imports, and writes that would be refused, wait while there is a {@linkplain #hasBacklog backlog}.
- *   <li>Writes wait if decompressed values have taken their room ({@link #delaysWrite}).
- *   <li>Other writes evict as usual, because a cache must not stall.
+ *   <li>Other writes wait if values that await compression have taken their room ({@link #delaysWrite}). A lasting
+ *       overload evicts instead, because a cache must not stall.
  * </ul>
  *
  * A receiver trains its own dictionary, which may be slightly worse than the sender's. If the data still does not fit,
  * it is <em>squeezed</em>: recompressed at a stronger level until it does, together with hot and skipped values.
  *
- * <p>A receiver does all this even with the mode NO if the data has a {@link CompressionNote}. Until the mode is set,
- * it then compresses whenever the data would not fit in plain form.
+ * <p>A receiver does all this even with the mode NO if the data has a {@link CompressionNote}. If that came from
+ * another server, it then behaves as with AUTO until the mode is set.
  *
  * <p>Thread-safe. Methods that compress take partition locks, so their caller must hold none.
  */
@@ -52,6 +54,8 @@ public final class Compression {
     /** The values of the setting {@code compression}. */
     public enum Mode {
         NO,
+        /** Compresses while the data would nearly fill the memory in plain form. */
+        AUTO,
         YES,
         /** For tests: every value is compressed before the next command, even if it is hot or grows. */
         FORCED
@@ -64,8 +68,25 @@ public final class Compression {
         /** Asks for calls of {@link #work} and {@link #tick} from now on. */
         default void start(Compression compression) {}
 
+        /** Reports that the data stays plain, because zstd cannot be loaded. */
+        default void cannotLoad(LinkageError cause) {}
+
         /** Asks for {@link #work} immediately, regardless of the CPU budget. */
         default void hurry() {}
+
+        /** Runs a long task beside {@link #work}. There is at most one at a time. */
+        default void execute(Runnable task) {
+            task.run();
+        }
+
+        /** Whether {@link #work} has kept within its CPU budget lately. */
+        default boolean keepsUp() {
+            return false;
+        }
+
+        default long wallMs() {
+            return 0;
+        }
 
         /** Returns the CPU time of the calling thread. */
         default long threadCpuNs() {
@@ -87,7 +108,12 @@ public final class Compression {
     /** A transaction or script cannot wait halfway. Beyond this excess, it compresses what it has edited itself. */
     static final long MAX_INFLATED_EXCESS_BYTES = 64 << 20;
 
-    private static final int MAX_DICTIONARIES = 16;
+    /** Values that are merely used often take at most {@code maxmemory} divided by this. */
+    private static final int FREQUENT_SHARE = 16;
+
+    /** Automatic compression goes on until the plain data has left {@code maxmemory} divided by this more room. */
+    private static final int HYSTERESIS_SHARE = 10;
+
     private static final int TICKS_PER_DECAY = 10;
 
     final Feedback feedback = new Feedback();
@@ -95,28 +121,36 @@ public final class Compression {
     /** The queues that have work, plus the steps that are running. */
     final AtomicInteger unfinished = new AtomicInteger();
 
-    /** Whether values have become plain because they are hot, since {@link #recallHotValues}. */
-    volatile boolean hasInflatedHot;
+    /** About how many plain bytes all queues hold. */
+    final AtomicLong pendingBytes = new AtomicLong();
 
     final Keyspace keyspace;
-    final Inflation inflation;
-    final HotBudget hotBudget;
+    final HotBudget frequent = new HotBudget(() -> hotLimitBytes(false));
+    final HotBudget costly = new HotBudget(() -> hotLimitBytes(true));
     private final CompressionNote note;
     private final KeyspaceMemory memory;
     private final Host host;
     private final Dictionaries dictionaries;
+    private final DictionaryUpkeep upkeep;
+
+    /** How much values that are not hot have grown by decompression, since the compressor last caught up. */
+    private final AtomicLong inflatedBytes = new AtomicLong();
+
     private final AtomicInteger nextPartition = new AtomicInteger();
     private final AtomicLong incompressible = new AtomicLong();
     private final AtomicLong trainings = new AtomicLong();
     private final AtomicLong cpuNs = new AtomicLong();
-    private volatile Mode mode = Mode.NO;
+    private volatile Mode mode;
 
-    /** Whether partitions have queues. With the mode NO they do only while the data would not fit otherwise. */
+    /** Whether partitions have queues. */
     private volatile boolean isActive;
 
     private volatile boolean isSqueezeDue;
     private volatile boolean isSqueezing;
     private volatile boolean isEvicting;
+
+    /** Whether the last step saved enough to be worth waiting for. */
+    private volatile boolean isProductive = true;
 
     /** How much data is left unevicted while there is a backlog, even beyond {@code maxmemory}. */
     private volatile long toleratedBytes;
@@ -128,15 +162,15 @@ public final class Compression {
     private long ticks;
     private volatile long evictedKeys;
 
-    Compression(Keyspace keyspace, Host host) {
+    Compression(Keyspace keyspace, Host host, boolean isAutomatic) {
+        this.mode = isAutomatic ? Mode.AUTO : Mode.NO;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
         this.host = host;
-        this.inflation = new Inflation(keyspace);
-        this.hotBudget = new HotBudget(memory::maxmemory);
         this.note = keyspace.compressionNote();
         dictionaries = new Dictionaries(memory::chargeDictionaries);
         dictionaries.give(dictionaries.take()); // fails now if zstd cannot be loaded
+        upkeep = new DictionaryUpkeep(this, host);
         squeeze = newPass();
         evictedKeys = evictedKeys();
     }
@@ -145,17 +179,32 @@ public final class Compression {
         return mode;
     }
 
-    /** Strings that are compressed already stay so, whatever the mode. */
+    /** Values that are compressed already stay so, whatever the mode. */
     public void mode(Mode to) {
         mode = to;
         note.setInherited(false);
         tolerateExcess();
-        activate(to != Mode.NO);
+        activate(isOn());
     }
 
-    /** Whether new values are compressed, because of the mode or because inherited data needs it. */
+    /** Whether new values are compressed, because of the mode or because the data needs it. */
     public boolean isOn() {
-        return mode != Mode.NO || note.isInherited() && !memory.hasPlentyOfRoom(savedBytes());
+        if (mode == Mode.YES || mode == Mode.FORCED) {
+            return true;
+        }
+        long margin = isActive ? memory.maxmemory() / HYSTERESIS_SHARE : 0;
+        return isAutomatic() && !memory.hasPlentyOfRoom(savedBytes() + margin);
+    }
+
+    private boolean isAutomatic() {
+        return mode == Mode.AUTO || note.isInherited();
+    }
+
+    /** Begins automatic compression, because memory is about to run out. The next tick may be too late. */
+    void start() {
+        if (!isActive && isAutomatic()) {
+            activate(true);
+        }
     }
 
     long savedBytes() {
@@ -184,17 +233,23 @@ public final class Compression {
         }
     }
 
+    /** Threads that race here leave all partitions as the last of them has asked. */
     private void activate(boolean on) {
+        if (on && !isActive && keyspace.size() > 0) {
+            upkeep.requestFirst();
+        }
         isActive = on;
         keyspace.forEachPartition(partition -> {
-            CompressionQueue queue = partition.compressed().queue;
-            if (isActive || mode != Mode.NO) {
-                isActive = true;
-                partition.compressed().queue = queue == null ? new CompressionQueue(this, partition) : queue;
-                partition.compressed().queue.requestScan();
-            } else if (queue != null) {
-                queue.close();
-                partition.compressed().queue = null;
+            CompressedValues values = partition.compressed();
+            if (isActive) {
+                if (values.queue == null) {
+                    values.queue = new CompressionQueue(this, partition);
+                    values.queue.addPendingBytes(partition.memory().usedBytes());
+                }
+                values.queue.requestScan();
+            } else if (values.queue != null) {
+                values.queue.close();
+                values.queue = null;
             }
         });
     }
@@ -229,7 +284,19 @@ public final class Compression {
     }
 
     boolean mayGrowToFreeDictionaries() {
-        return memory.hasPlentyOfRoom(0) || dictionaries.count() > MAX_DICTIONARIES / 2;
+        return memory.hasPlentyOfRoom(0) || dictionaries.count() > DictionaryUpkeep.MAX_DICTIONARIES / 2;
+    }
+
+    /** A primary that cannot evict admits hot values only to free memory. A replica's primary evicts for it. */
+    private long hotLimitBytes(boolean isCostly) {
+        long limit = memory.maxmemory();
+        if (limit == 0) {
+            return Long.MAX_VALUE;
+        }
+        long share = isCostly ? memory.bytesBesideState() / 2 : limit / FREQUENT_SHARE;
+        return memory.canEvict() || keyspace.isHeld(Keyspace.Hold.REPLICA)
+                ? share
+                : Math.min(share, (isCostly ? costly : frequent).bytes() + limit - memory.usedBytes() - headroom());
     }
 
     void tried(int length, boolean hasShrunk) {
@@ -249,33 +316,30 @@ public final class Compression {
         if (isSqueezeDue) {
             startSqueeze();
         }
-        if (!isActive) {
-            return false;
-        }
-        if (inflation.isScanUrgent()) {
-            scanForDeferred();
-        }
-        if (isSqueezing && (squeeze == null || !memory.isShortOf(2 * headroom()))) {
+        boolean isRetiring = upkeep.retireSome();
+        boolean isAwaited = isActive && isInflated() && memory.isShortOf(headroom());
+        return !isAwaited && upkeep.train(isActive, random) || isActive && compressSome(random) || isRetiring;
+    }
+
+    private boolean compressSome(LongSupplier random) {
+        // Once the data fits, evictions are routine, and would use up whatever more a squeeze gains.
+        if (isSqueezing && (squeeze == null || !memory.isShortOf(isEvicting ? 0 : 2 * headroom()))) {
             isSqueezing = false;
         }
         if (toleratedBytes != 0 && keyspace.mayDelete()) {
             toleratedBytes = hasBacklog() ? Math.min(toleratedBytes, memory.usedBytes() + headroom()) : 0;
         }
-        if (isInflated() && memory.isShortOf(headroom())) { // writers are waiting, so training comes later
-            if (compressQueued(false)) {
-                return true;
-            }
-            queuesDrained();
-        }
-        if (feedback.isTrainingDue()) {
-            withCodec((dictionary, codec) -> train(dictionary, codec, random));
+        long inflated = inflatedBytes.get(); // read first, because commands may be decompressing more
+        if (compressQueued(isSqueezing && recompression == null && !isInflated())) {
             return true;
         }
-        if (compressQueued(isSqueezing && recompression == null)) {
+        if (unfinished.get() == (upkeep.isTraining() ? 1 : 0)) {
+            repay(inflated);
+        }
+        if (upkeep.train(true, random)) {
             return true;
         }
-        queuesDrained();
-        if (awaitsSnapshot()) {
+        if (isStalled()) {
             return false;
         }
         if (recompression instanceof IndexCursor cursor) {
@@ -289,22 +353,29 @@ public final class Compression {
         return false;
     }
 
-    private void queuesDrained() {
-        long bytes = inflation.bytes(); // read first, because commands may be decompressing more
-        if (unfinished.get() == 0) {
-            inflation.repay(bytes);
+    void inflated(long growthBytes) {
+        inflatedBytes.addAndGet(growthBytes);
+    }
+
+    private void repay(long bytes) {
+        inflatedBytes.accumulateAndGet(bytes, (owed, paid) -> Math.max(0, owed - paid));
+    }
+
+    /** Takes the result of a step that has tried so many plain bytes. */
+    void stepped(long triedBytes, long savedBytes) {
+        isProductive = savedBytes >= triedBytes / 4;
+        if (isEvicting) {
+            repay(savedBytes); // the queues of an overloaded cache never drain
         }
     }
 
-    /** The queues of an overloaded cache never drain, so there any saving makes up for decompressed values. */
-    void reclaimed(long bytes) {
-        if (isEvicting) {
-            inflation.repay(bytes);
-        }
+    /** Whether the rest of the backlog has to wait for a training or a snapshot. */
+    public boolean isStalled() {
+        return upkeep.isTraining() || awaitsSnapshot();
     }
 
     /** Whether some of the backlog has to wait until a snapshot has saved the values that were compressed last. */
-    public boolean awaitsSnapshot() {
+    private boolean awaitsSnapshot() {
         return unfinished.get() > 0
                 && keyspace.sum(partition ->
                                 partition.compressed().queue instanceof CompressionQueue queue && queue.isStalled()
@@ -313,29 +384,18 @@ public final class Compression {
                         > 0;
     }
 
-    private void scanForDeferred() {
-        unfinished.incrementAndGet(); // the backlog must not seem empty in between
-        try {
-            inflation.scanRequested();
-            forEachQueue(CompressionQueue::requestScan);
-        } finally {
-            unfinished.decrementAndGet();
-        }
-    }
-
     /** Runs once per second, on the thread that calls {@link #work}. */
     public void tick() {
-        boolean isCrowded = hotBudget.takeCrowded();
-        boolean decays = ++ticks % TICKS_PER_DECAY == 0 || isCrowded;
-        forEachQueue(queue -> queue.tick(decays));
+        boolean decays = ++ticks % TICKS_PER_DECAY == 0;
+        boolean frequentDecay = frequent.takeCrowded() || decays;
+        boolean costlyDecay = costly.takeCrowded() || decays;
+        forEachQueue(queue -> queue.tick(frequentDecay, costlyDecay));
         keyspace.forEachPartition(partition -> partition.compressed().releaseBuffer());
         dictionaries.freeUnused();
         long evicted = evictedKeys();
         isEvicting = evicted > evictedKeys;
         evictedKeys = evicted;
-        if (inflation.tick(hasBacklog())) {
-            scanForDeferred();
-        }
+        upkeep.tick();
         if (!isActive && isOn()) {
             activate(true);
         } else if (isActive && !isOn() && !hasBacklog() && !keyspace.isHeld(Keyspace.Hold.LOADING)) {
@@ -376,34 +436,17 @@ public final class Compression {
                 partition.compressed().queue instanceof CompressionQueue queue && queue.refill(cursor, isWanted))) {
             return cursor;
         }
-        int next = partition.number() + 1;
-        return next < keyspace.partitions() ? new IndexCursor(keyspace.partition(next), keyspace.databases()) : null;
+        return cursor.nextPartition(keyspace);
     }
 
-    private void train(Dictionary current, Codec codec, LongSupplier random) {
-        int flushes = keyspace.flushes();
+    /** Called after each training, with no lock held. */
+    void trained(boolean hasNewDictionary) {
+        trainings.incrementAndGet();
         squeeze = newPass();
-        try (DictionaryTraining training = new DictionaryTraining(keyspace, codec)) {
-            Optional<DictionaryTraining.Result> better =
-                    dictionaries.count() < MAX_DICTIONARIES ? training.run(current, random) : Optional.empty();
-            trainings.incrementAndGet();
-            synchronized (dictionaries) {
-                if (better.isEmpty() || keyspace.flushes() != flushes) {
-                    feedback.rejected(keyspace.flushes() == flushes ? training.sampleBytes() : 0);
-                    return;
-                }
-                // The dictionary takes its memory before it saves any.
-                toleratedBytes = Math.max(
-                        toleratedBytes,
-                        Math.min(memory.usedBytes(), Math.max(memory.maxmemory(), toleratedBytes))
-                                + Dictionary.memoryBytes(better.get().dictionary().length)
-                                + headroom());
-                dictionaries.add(better.get().dictionary()).release();
-                feedback.adopted(training.sampleBytes(), better.get().misfitShare());
-            }
+        if (hasNewDictionary) {
+            recompression = newPass();
+            forEachQueue(CompressionQueue::requestScan);
         }
-        recompression = newPass();
-        forEachQueue(CompressionQueue::requestScan);
     }
 
     /** Lends a codec and the current dictionary. Takes no partition lock. */
@@ -432,6 +475,7 @@ public final class Compression {
 
     /** Notes that a base snapshot has brought the current dictionary, so that none needs to be trained soon. */
     public void dictionariesLoaded() {
+        dictionaries.saved(dictionaries.trainingTimes());
         feedback.adopted((long) dictionaries.current().bytes().length * Samples.BYTES_PER_DICTIONARY_BYTE, 0.5);
     }
 
@@ -453,11 +497,7 @@ public final class Compression {
     public boolean hasBacklog() {
         return isSqueezeDue
                 || isActive
-                        && (inflation.isScanUrgent()
-                                || feedback.isTrainingDue()
-                                || unfinished.get() > 0
-                                || isSqueezing
-                                || recompression != null);
+                        && (feedback.isTrainingDue() || unfinished.get() > 0 || isSqueezing || recompression != null);
     }
 
     /** Lifts the CPU budget for a moment, because a client waits. */
@@ -470,67 +510,81 @@ public final class Compression {
      * where other writers would take the room.
      */
     public boolean delaysImport(long bytes) {
-        if (!isActive && note.isInherited() && !memory.hasPlentyOfRoom(bytes)) {
-            activate(true); // the next tick may be too late
-        }
         if (!isActive
                 || isEvicting
                 || !memory.isShortOf(bytes + (memory.evictionPolicy().evicts() ? headroom() : 0))) {
             return false;
         }
-        inflation.recall();
         if (!hasBacklog()) {
             requestSqueeze();
         }
         return hasBacklog();
     }
 
-    /** Queues hot values for compression if a write needs their room, in a cache that has held all its keys. */
-    public void recallHotValues(long bytes) {
-        if (hasInflatedHot && evictedKeys == 0 && memory.isShortOf(bytes + headroom() / 4) && evictedKeys() == 0) {
-            forEachQueue(CompressionQueue::addHotAndSkipped);
-            inflation.add(2 * headroom()); // makes writers wait, however few the values are
-            hasInflatedHot = false;
+    public boolean hasHotValues() {
+        return frequent.bytes() + costly.bytes() > 0;
+    }
+
+    /** Queues the hot values for compression, because there is no other way to get room. */
+    public void recallHotValues() {
+        if (hasHotValues()) {
+            forEachQueue(CompressionQueue::addHot);
         }
     }
 
-    /** Whether so much was decompressed that {@link #delaysWrite} may apply. */
-    public boolean isInflated() {
-        return isActive && memory.maxmemory() != 0 && inflation.bytes() > headroom();
+    private boolean isInflated() {
+        return memory.maxmemory() != 0 && inflatedBytes.get() > headroom();
+    }
+
+    /** Whether a write of so many bytes should wait for compression instead of evicting. */
+    public boolean delaysWrite(long bytes) {
+        return holdsRoom() && memory.isShortOf(bytes + headroom());
     }
 
     /**
-     * Whether a write to an {@linkplain #isInflated inflated} cache should wait for compression instead of evicting.
+     * Whether values that await compression take a notable part of the memory. Those that commands have decompressed
+     * always count, but new ones only while the compressor is quick to win their room back.
      */
-    public boolean delaysWrite(long bytes) {
-        if (!memory.isShortOf(bytes + headroom())) {
+    private boolean holdsRoom() {
+        if (!isActive || unfinished.get() == 0) {
             return false;
         }
-        inflation.recall();
-        return hasPlainBacklog() && !(isEvicting && awaitsSnapshot());
+        return isInflated() && !(isEvicting && awaitsSnapshot())
+                || pendingBytes.get() > headroom() && isProductive && host.keepsUp() && !awaitsSnapshot();
     }
 
-    /** Compresses on the calling thread while a load or a replica's data exceeds the limit. */
+    /**
+     * Compresses on the calling thread while a load or a replica's data exceeds the limit. A replica of a full cache is
+     * often slightly above it, which matters only once it is promoted.
+     */
     void makeRoomForLoad() {
         if (isForced()) {
             drain();
         }
-        boolean mustFit = isActive || note.isPresent() || keyspace.isHeld(Keyspace.Hold.LOADING);
-        if (keyspace.mayDelete() || !memory.isShortOf(mustFit ? 0 : -headroom())) {
+        long excess = keyspace.isHeld(Keyspace.Hold.LOADING) ? 0 : headroom();
+        if (keyspace.mayDelete() || !memory.isShortOf(-excess)) {
             return;
         }
         if (!isActive) {
             activate(true);
         }
-        if (inflation.isScanUrgent()) {
-            scanForDeferred();
-        }
-        while (memory.isShortOf(0) && compressQueued(false)) {
-            Thread.onSpinWait();
+        compressDownTo(excess);
+        if (hasHotValues() && memory.isShortOf(-2 * excess)) {
+            recallHotValues();
+            compressDownTo(excess);
         }
         toleratedBytes = memory.usedBytes() + headroom();
-        if (memory.isShortOf(0) && !feedback.isResting()) {
+        if (memory.isShortOf(-excess) && !feedback.isResting()) {
             requestSqueeze();
+        }
+    }
+
+    /** Trying all values of an incompressible cache would hold up its load, so a small excess is left for later. */
+    private void compressDownTo(long excess) {
+        while (memory.isShortOf(-excess)
+                && (isProductive || memory.isShortOf(-4 * headroom()))
+                && compressQueued(false)) {
+            Thread.onSpinWait();
         }
     }
 
@@ -567,14 +621,15 @@ public final class Compression {
         toleratedBytes = memory.usedBytesNow() + Math.max(headroom(), memory.usedBytes() / HEADROOM_SHARE);
     }
 
-    /** Whether data beyond the limit should be left to compression. A command still evicts as much as it adds. */
-    boolean willRemoveExcess() {
-        return memory.usedBytes() <= toleratedBytes && hasBacklog() || isInflated() && hasPlainBacklog();
+    /** Like {@link #tolerateExcess}, for memory that compression itself is about to take. */
+    void tolerateGrowth(long bytes) {
+        long tolerated = Math.min(memory.usedBytes(), Math.max(memory.maxmemory(), toleratedBytes));
+        toleratedBytes = Math.max(toleratedBytes, tolerated + bytes + headroom());
     }
 
-    /** Like {@link #hasBacklog}, but without training and recompression that have yet to start. */
-    private boolean hasPlainBacklog() {
-        return inflation.isScanUrgent() || unfinished.get() > 0;
+    /** Whether data beyond the limit should be left to compression. A command still evicts as much as it adds. */
+    boolean willRemoveExcess() {
+        return memory.usedBytes() <= toleratedBytes && hasBacklog() || holdsRoom();
     }
 
     private long headroom() {

@@ -26,7 +26,7 @@ public final class CompressionNote {
         return number != 0;
     }
 
-    /** Whether the data came from a server or an earlier process that had compression on. */
+    /** Whether the data came from another server that had compression on. */
     boolean isInherited() {
         return isInherited;
     }
@@ -38,7 +38,7 @@ public final class CompressionNote {
     /** Called with all partitions locked, after the note has changed. */
     void changed(long to) {
         number = to;
-        if (keyspace.isHeld(Keyspace.Hold.LOADING) || keyspace.isHeld(Keyspace.Hold.REPLICA)) {
+        if (keyspace.isHeld(Keyspace.Hold.REPLICA)) {
             isInherited = to == ON;
         }
     }

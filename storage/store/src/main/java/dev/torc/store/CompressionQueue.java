@@ -14,6 +14,7 @@ final class CompressionQueue {
     private static final int PROBES_PER_TICK = 4;
     private static final int SKIPPED_BYTES_PER_PROBED = 512;
     private static final int SERVER_HOT_CELLS = 1 << 16;
+    private static final int PUBLISHED_STEP_BYTES = 16 << 10;
 
     /** Their entries fit into the smallest ring, and take about ten microseconds to visit. */
     private static final int BUCKETS_PER_REFILL = 16;
@@ -53,13 +54,18 @@ final class CompressionQueue {
 
     private volatile boolean hasWork;
 
+    /** An estimate of the plain bytes that await compression, and how much of it the total includes. */
+    private long pendingBytes;
+
+    private long publishedBytes;
+
     CompressionQueue(Compression compression, Partition partition) {
         this.compression = compression;
         this.partition = partition;
         int partitions = compression.keyspace.partitions();
         ring = new long[SERVER_RING_ENTRIES / partitions];
-        hot = new HotValues(SERVER_HOT_CELLS / partitions, compression.hotBudget, this::add);
-        tick(false);
+        hot = new HotValues(SERVER_HOT_CELLS / partitions, compression.frequent, compression.costly, this::add);
+        tick(false, false);
     }
 
     // ---- on the request path
@@ -67,34 +73,21 @@ final class CompressionQueue {
     void used(long hash, long record) {
         if (hot.samples()
                 && (Record.isCompressed(record) || !compression.feedback.isResting() && isPlainCandidate(record))) {
-            hot.count(hash, partition.compressed().compressibleLength(record));
+            hot.count(hash, partition.compressed().compressibleLength(record), false);
         }
     }
 
-    /** See {@link Inflation#hasRoomFor}. */
-    boolean mayDefer(long moreBytes) {
-        return !compression.isForced() && compression.inflation.hasRoomFor(moreBytes);
-    }
-
-    void accessedInPart(long hash, long record) {
-        if (!mayDefer(0)) {
-            written(hash, record);
-        } else if (isPlainCandidate(record) && !isHot(hash)) {
-            compression.inflation.defer();
-        }
+    /** Counts a change or a partial read that compression has made more expensive. */
+    void usedAtCost(long hash, int length) {
+        hot.count(hash, length, true);
     }
 
     /** Takes a compressed record that is about to become plain. It is known to shrink, so it is never skipped. */
     void inflated(long hash, long record) {
-        if (isHot(hash)) {
-            compression.hasInflatedHot = true;
-            return;
+        if (!isHot(hash)) {
+            add(hash); // first, so that no thread sees the growth without a backlog
+            compression.inflated((long) Record.stringLength(record) - Record.storedLength(record));
         }
-        if (mayDefer(Record.stringLength(record))) {
-            compression.inflation.defer();
-            return;
-        }
-        add(hash);
     }
 
     void written(long hash, long record) {
@@ -107,10 +100,20 @@ final class CompressionQueue {
             return;
         }
         if (hot.samples()) {
-            hot.count(hash, length);
+            hot.count(hash, length, false);
         }
-        if (!isHot(hash)) {
-            add(hash);
+        if (!isHot(hash) && add(hash)) {
+            addPendingBytes(length);
+        }
+    }
+
+    /** Takes plain bytes that were queued, or a negative number for those that were tried. */
+    void addPendingBytes(long bytes) {
+        pendingBytes = Math.max(0, pendingBytes + bytes);
+        long change = pendingBytes - publishedBytes;
+        if (Math.abs(change) >= PUBLISHED_STEP_BYTES || change != 0 && pendingBytes == 0) {
+            compression.pendingBytes.addAndGet(change);
+            publishedBytes = pendingBytes;
         }
     }
 
@@ -128,9 +131,14 @@ final class CompressionQueue {
         return hot.isHot(hash) && !compression.isForced();
     }
 
-    private void add(long hash) {
+    boolean isCostly(long hash) {
+        return hot.isCostly(hash);
+    }
+
+    /** Returns false if the key has just been added. */
+    private boolean add(long hash) {
         if (head != tail && ring[(int) (tail - 1) & ring.length - 1] == hash) {
-            return; // several edits in a row
+            return false; // several edits in a row
         }
         if (stalledBy != null) {
             stalledBy = null;
@@ -141,6 +149,7 @@ final class CompressionQueue {
             needsScan = true;
         }
         setHasWork(true);
+        return true;
     }
 
     // ---- for the compressor
@@ -237,6 +246,10 @@ final class CompressionQueue {
         }
     }
 
+    void addHot() {
+        hot.clear();
+    }
+
     /** Queues the values that were left plain to save CPU time. */
     void addHotAndSkipped() {
         hot.clear();
@@ -248,10 +261,13 @@ final class CompressionQueue {
     }
 
     /** Runs once per second. */
-    void tick(boolean decays) {
+    void tick(boolean frequentDecay, boolean costlyDecay) {
         probesLeft = PROBES_PER_TICK;
-        if (decays) {
-            hot.decay();
+        if (frequentDecay) {
+            hot.decay(false);
+        }
+        if (costlyDecay) {
+            hot.decay(true);
         }
         if (!compression.feedback.isResting()) {
             scanIfSkipped();
@@ -267,6 +283,7 @@ final class CompressionQueue {
         if (hasWork != has) {
             hasWork = has;
             compression.unfinished.addAndGet(has ? 1 : -1);
+            addPendingBytes(has ? 0 : -pendingBytes);
         }
     }
 }

@@ -18,6 +18,8 @@ final class CompressionStep {
     private final Codec codec;
     private final boolean isStrong;
     private int bytes;
+    private long plainBytes;
+    private long savedBytes;
 
     CompressionStep(
             Compression compression, Partition partition, Dictionary dictionary, Codec codec, boolean isStrong) {
@@ -55,6 +57,9 @@ final class CompressionStep {
             }
         }
         partition.memory().publishNow();
+        if (plainBytes > 0) {
+            compression.stepped(plainBytes, savedBytes);
+        }
     }
 
     /** Returns a key's record if it should be compressed now, or 0. */
@@ -80,6 +85,10 @@ final class CompressionStep {
         boolean isPlain = !Record.isCompressed(record);
         codec.setInput(values.packedAddress(record, codec), length);
         bytes += length;
+        if (isPlain) {
+            plainBytes += length;
+            queue.addPendingBytes(-length);
+        }
         int stored;
         partition.unlock();
         try {
@@ -91,7 +100,11 @@ final class CompressionStep {
             return;
         }
         long now = candidate(queue, db, hash);
-        if (now == 0 || !codec.hasInput(values.packedAddress(now, codec), values.compressibleLength(now))) {
+        if (now == 0 || !queue.equals(values.queue)) {
+            return;
+        }
+        if (!codec.hasInput(values.packedAddress(now, codec), values.compressibleLength(now))) {
+            queue.usedAtCost(hash, length);
             return; // whoever changed the value has queued it again
         }
         stored = CompressedValues.finish(codec, now, stored);
@@ -99,7 +112,7 @@ final class CompressionStep {
             queue.skipped(); // a flush may have withdrawn the dictionary
         } else if (isPlain || stored < Record.storedLength(now) || compression.mayGrowToFreeDictionaries()) {
             values.store(db, hash, now, codec.compressed(), stored);
-            compression.reclaimed(isPlain ? length - stored : 0);
+            savedBytes += isPlain ? length - stored : 0;
         }
     }
 

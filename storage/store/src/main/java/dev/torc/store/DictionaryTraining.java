@@ -37,10 +37,10 @@ final class DictionaryTraining implements AutoCloseable {
     /** A filter for keys that were sampled already. */
     private final BitSet seen = new BitSet();
 
-    DictionaryTraining(Keyspace keyspace, Codec codec) {
+    DictionaryTraining(Keyspace keyspace, Codec codec, int maxDictionaryBytes) {
         this.keyspace = keyspace;
         this.codec = codec;
-        int capacity = Dictionary.maxBytes(keyspace.memory().maxmemory()) * Samples.BYTES_PER_DICTIONARY_BYTE;
+        int capacity = maxDictionaryBytes * Samples.BYTES_PER_DICTIONARY_BYTE;
         training = new Samples(capacity);
         heldOut = new Samples(capacity / 4);
     }

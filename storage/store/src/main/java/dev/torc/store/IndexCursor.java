@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** A resumable walk over the records of a partition's visible databases. Guarded by the partition's lock. */
 final class IndexCursor {
@@ -17,6 +18,17 @@ final class IndexCursor {
 
     Partition partition() {
         return partition;
+    }
+
+    /** Returns the database of the records that are being visited. */
+    int db() {
+        return db;
+    }
+
+    /** Returns a cursor at the start of the next partition, or null after the last. */
+    @Nullable IndexCursor nextPartition(Keyspace keyspace) {
+        int next = partition.number() + 1;
+        return next < keyspace.partitions() ? new IndexCursor(keyspace.partition(next), databases) : null;
     }
 
     /** Visits the records of the next buckets, which the visitor must not change. Returns false at the end. */

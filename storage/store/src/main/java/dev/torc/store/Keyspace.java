@@ -70,6 +70,7 @@ public final class Keyspace {
     private volatile @Nullable Compression compression;
     private final CompressionNote compressionNote = new CompressionNote(this);
     private volatile boolean lacksZstd;
+    private volatile boolean compressesWhenFull;
     private Compression.Host compressionHost = Compression.Host.NONE;
     private volatile @Nullable SlotSet keptSlots;
     private WholeDatabases whole = WholeDatabases.NONE;
@@ -214,6 +215,7 @@ public final class Keyspace {
      * take. May wait, so no lock may be held.
      */
     public void moveSurplus() {
+        compressIfFull(0);
         if (compressionFor(compressionNote.isPresent()) instanceof Compression used) {
             used.makeRoomForLoad();
         }
@@ -242,7 +244,7 @@ public final class Keyspace {
     public synchronized Compression useCompression() {
         Compression used = compression;
         if (used == null) {
-            used = new Compression(this, compressionHost);
+            used = new Compression(this, compressionHost, compressesWhenFull);
             compression = used;
             onFeatureSwitch.run();
             compressionHost.start(used);
@@ -250,13 +252,55 @@ public final class Keyspace {
         return used;
     }
 
-    /** Returns {@link #compression()}, after preparing it if incoming data was compressed and zstd can be loaded. */
-    public @Nullable Compression compressionFor(boolean wasCompressed) {
-        if (wasCompressed && compression == null && memory.maxmemory() != 0 && !lacksZstd) {
+    /**
+     * Applies the setting. AUTO creates no {@link #compression()} while there is room.
+     *
+     * @throws LinkageError if the mode needs zstd now, and that cannot be loaded
+     */
+    public void compressionMode(Compression.Mode mode) {
+        compressesWhenFull = mode == Compression.Mode.AUTO;
+        onFeatureSwitch.run();
+        compressionFor(compressesWhenFull && !memory.hasPlentyOfRoom(0));
+        if (compression != null || mode == Compression.Mode.YES || mode == Compression.Mode.FORCED) {
+            useCompression().mode(mode);
+        }
+    }
+
+    /** Lets compression, rather than eviction, deal with a lower limit. */
+    void limitWillBe(long maxmemory) {
+        boolean isShort = maxmemory != 0 && memory.usedBytes() > maxmemory;
+        if (prepareCompression(compressesWhenFull && isShort) instanceof Compression used) {
+            used.tolerateExcess();
+            if (isShort) {
+                used.start();
+            }
+        }
+    }
+
+    /** Whether values are compressed, or {@link #compressIfFull} may begin that. */
+    public boolean mayCompress() {
+        return compressesWhenFull || compression != null;
+    }
+
+    /** Starts automatic compression if so many more bytes would nearly fill the memory. No lock may be held. */
+    public void compressIfFull(long bytes) {
+        if (!memory.hasPlentyOfRoom(bytes) && compressionFor(compressesWhenFull) instanceof Compression used) {
+            used.start();
+        }
+    }
+
+    /** Returns {@link #compression()}, after preparing it if it is needed and zstd can be loaded. */
+    public @Nullable Compression compressionFor(boolean isNeeded) {
+        return prepareCompression(isNeeded && memory.maxmemory() != 0);
+    }
+
+    private @Nullable Compression prepareCompression(boolean isNeeded) {
+        if (isNeeded && compression == null && !lacksZstd) {
             try {
                 useCompression();
             } catch (LinkageError e) {
-                lacksZstd = true; // the data stays plain, and KeyspaceMemory.excessWarning reports if it does not fit
+                lacksZstd = true;
+                compressionHost.cannotLoad(e);
             }
         }
         return compression;

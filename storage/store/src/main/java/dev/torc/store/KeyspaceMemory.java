@@ -249,8 +249,18 @@ public final class KeyspaceMemory {
     }
 
     /** Whether the data is far enough from the limit that optional growth by so many bytes endangers no key. */
-    boolean hasPlentyOfRoom(long bytes) {
+    public boolean hasPlentyOfRoom(long bytes) {
         return maxmemory == 0 || used.get() + bytes < maxmemory * NEARLY_FULL;
+    }
+
+    /** Returns how much of the limit is free or holds something that a policy may evict. */
+    long bytesBesideState() {
+        return maxmemory - used.get() + sizes.total();
+    }
+
+    /** Whether eviction is likely to make up for optional growth. */
+    boolean canEvict() {
+        return keyspace.mayDelete() && evictionPolicy.evicts() && !isExhausted;
     }
 
     /** Returns a warning if data that has just been loaded does not fit. */
@@ -261,7 +271,7 @@ public final class KeyspaceMemory {
         }
         return Optional.of("The data takes " + used.get() + " bytes, but maxmemory is " + maxmemory
                 + ". As a primary, this server will " + (evictionPolicy.evicts() ? "evict keys" : "refuse writes")
-                + ". Raise maxmemory" + (keyspace.compression() == null ? ", or set 'compression yes'" : ""));
+                + ". Raise maxmemory" + (keyspace.mayCompress() ? "" : ", or set 'compression auto'"));
     }
 
     // ---- settings
@@ -272,9 +282,7 @@ public final class KeyspaceMemory {
 
     /** Changes the limit, 0 for none. What is over it goes with the next calls of {@link #makeRoom}. */
     public void maxmemory(long bytes) {
-        if (keyspace.compression() instanceof Compression compression) {
-            compression.tolerateExcess();
-        }
+        keyspace.limitWillBe(bytes);
         publishStep = bytes == 0
                 ? PUBLISH_STEP_MAX
                 : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * (partitions.length + 1)));

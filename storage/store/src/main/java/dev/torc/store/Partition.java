@@ -621,6 +621,7 @@ public final class Partition extends PartitionCounters {
                 record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
                 classes.removing(db, old);
+                compressed.changing(key.hash(), old);
                 discardValue(old);
                 index.replaceRecord(slot, record);
                 value = Memory.getLong(slot);

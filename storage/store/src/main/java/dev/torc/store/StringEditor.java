@@ -17,9 +17,6 @@ public final class StringEditor {
     /** Maximum number of surplus bytes that a growing string gets for later appends. */
     public static final int APPEND_ROOM_MAX = 1 << 20;
 
-    /** A write of less than a string's length divided by this is an access in part. */
-    private static final int PART_SHARE = 4;
-
     private final Partition partition;
 
     StringEditor(Partition partition) {
@@ -67,11 +64,7 @@ public final class StringEditor {
         }
         Memory.copy(bytes, value + offset, length);
         Extension.forgetUnique(Record.extension(target));
-        if (length < oldLength / PART_SHARE) {
-            partition.compressed().accessedInPart(db, key.hash(), target);
-        } else {
-            partition.compressed().written(db, key.hash(), target);
-        }
+        partition.compressed().written(db, key.hash(), target);
         partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
         if (extension != 0) {
             partition.reporter.number(db, key, extension);
@@ -93,7 +86,7 @@ public final class StringEditor {
         long value = Record.valueAddress(target);
         Memory.fill(value + oldLength, newLength - oldLength, 0);
         Patch.apply(patch, length, value);
-        partition.compressed().accessedInPart(db, key.hash(), target);
+        partition.compressed().written(db, key.hash(), target);
         partition.reporter.patch(db, key, target, oldLength, patch, length);
         return target;
     }

@@ -35,6 +35,7 @@ public final class ValueLookup {
     private final View hashBytes = new View();
     private final Collection hash;
     private boolean readsPart;
+    private boolean readsWhole;
     private boolean hasExcess;
 
     /** The keys that the command may decompress, and cannot leave to the background compressor. */
@@ -56,6 +57,7 @@ public final class ValueLookup {
     public void releaseViews() {
         viewed = 0;
         readsPart = false;
+        readsWhole = false;
     }
 
     /**
@@ -79,9 +81,14 @@ public final class ValueLookup {
         excess.clear();
     }
 
-    /** Declares that the command reads only a small part of its value, which should stay plain while there is room. */
+    /** Declares that decompressing a value would cost much more than the rest of the command. */
     public void expectPartialRead() {
         readsPart = true;
+    }
+
+    /** Declares that the command returns its whole value, even if {@link #expectPartialRead} follows. */
+    public void expectWholeRead() {
+        readsWhole = true;
     }
 
     /** Returns a read-only view of a key's value, or 0 if the key is missing. */
@@ -116,6 +123,7 @@ public final class ValueLookup {
             return fetch(db, key, record, access);
         }
         CompressedValues values = partition.compressed();
+        values.changing(key.hash(), record);
         if (values.isActive()
                 ? keyspace.memory().isShortOf(-Compression.MAX_INFLATED_EXCESS_BYTES)
                 : !keyspace.memory().hasPlentyOfRoom(Record.stringLength(record))) {
@@ -129,9 +137,8 @@ public final class ValueLookup {
 
     private long viewCompressed(int db, Key key, long record, Access access) {
         long bit = 1L << key.hash();
-        long view = keyspace.partitionOf(key)
-                .compressed()
-                .forReading(db, key, record, readsPart && access == Access.READ, (viewed & bit) == 0);
+        boolean isInPart = readsPart && !readsWhole && access == Access.READ;
+        long view = keyspace.partitionOf(key).compressed().forReading(db, key, record, isInPart, (viewed & bit) == 0);
         viewed |= view == record ? bit : 0;
         return view;
     }

@@ -68,7 +68,7 @@
  *
  * compression: compresses cold values in the background
  *   shared  Compression CompressedValues CompressionNote HashDraft
- *   own     CompressionQueue CompressionStep DictionaryTraining IndexCursor Inflation
+ *   own     CompressionQueue CompressionStep DictionaryTraining DictionaryUpkeep IndexCursor
  *   uses    records index keyspace editors maxmemory cuts changes
  *
  * tags: invalidates all entries with a tag at once, and frees them later

@@ -185,7 +185,7 @@ class CompressionTest {
         }
         settle();
         keyspace.hold(Keyspace.Hold.REPLICA, true);
-        keyspace.memory().maxmemory(keyspace.memory().usedBytesNow() * 99 / 100);
+        keyspace.memory().maxmemory(keyspace.memory().usedBytesNow() * 98 / 100);
         keyspace.moveSurplus();
         settle();
         assertThat(keyspace.memory().isShortOf(0)).isFalse();

@@ -54,7 +54,7 @@ public final class TargetCompression {
                 if (!fits && info.number("compression_enabled") == 0) {
                     messages.accept(REASON
                             + (reply.isError()
-                                    ? "Set 'compression yes' on the target, because " + node.address()
+                                    ? "Set 'compression auto' on the target, because " + node.address()
                                             + " refused ENTRY COMPRESSED: " + reply.text()
                                     : node.address() + " will compress it as needed"));
                 }

@@ -494,6 +494,7 @@ public final class Call implements Arguments {
      */
     public Collection open(Key of, int type, Partition.Access access) {
         boolean writes = access == Partition.Access.WRITE;
+        values.expectPartialRead();
         long record = writes ? values.toEdit(db(), of, type, nowMs, modifying(access)) : findView(of, access);
         int actual = record == 0 ? type : Record.type(record);
         if (actual != type && Record.plainType(record) != type) {

@@ -7,39 +7,50 @@ import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.store.Compression;
-import java.util.Objects;
+import dev.torc.store.Keyspace;
 
 /**
- * Holds a command that lacks memory while compression can still free some. Imports wait even before they evict, and so
- * do writes whose room decompressed values have taken.
+ * Starts automatic compression, and holds a command that lacks memory while compression can still free some. Imports
+ * wait even before they evict, and so do writes whose room is taken by values that await compression.
  */
 record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) implements AdmissionCheck {
     @Override
     public boolean isOn() {
-        return server.keyspace().compression() != null;
+        return server.keyspace().mayCompress();
     }
 
     @Override
     public Verdict check(Call call, long hash, Context context) {
-        Compression compression = Objects.requireNonNull(server.keyspace().compression());
-        boolean isImport = call.spec().has(Trait.HAS_PAYLOAD) || call.spec().has(Trait.HAS_EFFECTS);
-        if (isImport && compression.delaysImport(demand.memoryBytes())) {
-            return awaitNextStep(call, compression);
-        }
-        if (demand.memoryBytes() > 0) {
-            compression.recallHotValues(demand.memoryBytes());
-        }
-        if (compression.isInflated() && mayGrowOrInflate(call) && compression.delaysWrite(demand.memoryBytes())) {
-            return awaitNextStep(call, compression);
-        }
-        if (compression.isForced()) {
+        Keyspace keyspace = server.keyspace();
+        if (keyspace.compression() instanceof Compression compression && compression.isForced()) {
             compression.drain();
+        } else if (!demand.writes()
+                || keyspace.memory().hasPlentyOfRoom(MemoryCheck.AMPLE_BYTES + demand.memoryBytes())) {
+            return Verdict.RUN_REPEATS;
         }
-        // The backlog is read first, because compression may finish while this command looks for room.
-        if (compression.hasBacklog() && !memory.makeRoom(call, hash) && mayGrow(call)) {
-            return awaitNextStep(call, compression);
+        long bytes = demand.memoryBytes();
+        keyspace.compressIfFull(bytes);
+        if (keyspace.compression() instanceof Compression compression && mustWait(call, hash, bytes, compression)) {
+            memory.release();
+            server.waitingForRoom().add(call.client());
+            compression.hurry();
+            return Verdict.WAIT;
         }
         return call.spec().isWrite() ? Verdict.RUN : Verdict.RUN_REPEATS;
+    }
+
+    private boolean mustWait(Call call, long hash, long bytes, Compression compression) {
+        boolean isImport = call.spec().has(Trait.HAS_PAYLOAD) || call.spec().has(Trait.HAS_EFFECTS);
+        if (isImport && compression.delaysImport(bytes) || compression.delaysWrite(bytes) && mayGrowOrInflate(call)) {
+            return true;
+        }
+        // This is read first, because compression may finish while the command looks for room.
+        boolean mayFreeMemory = compression.hasBacklog() || compression.hasHotValues();
+        if (mayFreeMemory && !memory.makeRoom(call, hash) && mayGrow(call)) {
+            compression.recallHotValues();
+            return true;
+        }
+        return false;
     }
 
     /** HDEL and JSON.DEL ask for no memory, but decompress their value. Commands on whole keys, like DEL, do not. */
@@ -51,12 +62,5 @@ record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) i
         return demand.isTransaction()
                 ? demand.writes()
                 : demand.memoryBytes() > 0 || server.commands().isScript(call.spec());
-    }
-
-    private Verdict awaitNextStep(Call call, Compression compression) {
-        memory.release();
-        server.waitingForRoom().add(call.client());
-        compression.hurry();
-        return Verdict.WAIT;
     }
 }

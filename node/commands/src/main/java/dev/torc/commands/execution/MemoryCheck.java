@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoryCheck implements AdmissionCheck {
     /** With this much free memory, all event loops can finish a batch of small writes without further checks. */
-    private static final long AMPLE_BYTES = 32 << 20;
+    static final long AMPLE_BYTES = 32 << 20;
 
     private final ServerState server;
     private final KeyspaceMemory memory;

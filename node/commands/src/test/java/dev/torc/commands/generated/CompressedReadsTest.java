@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reading compressed values takes no memory from a full cache, and replies as a server without compression does. */
+/**
+ * Reading compressed values takes no memory that eviction cannot win back, and replies as a server without compression
+ * does.
+ */
 class CompressedReadsTest {
     /** Enough reads to make a value hot. */
     private static final int READS = 60;
@@ -62,8 +65,9 @@ class CompressedReadsTest {
         assertThat(compression.stats().keys()).isEqualTo(4);
     }
 
-    /** Leaves no room for any plain value, and returns the memory in use. */
+    /** Leaves no room for any plain value, not even by eviction, and returns the memory in use. */
     private long fillUp() {
+        memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
         memory.maxmemory(memory.usedBytesNow() + 200);
         return memory.usedBytesNow();
     }
@@ -145,32 +149,21 @@ class CompressedReadsTest {
                 .isEqualTo(3);
     }
 
-    @Test
-    void aHotValueInAnEvictingCacheWaitsForRoomThatWritesLeave() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aValueThatIsReadWholeDisplacesOthersOnlyInACacheThatEvictsAnyway(boolean hasEvicted) {
         memory.maxmemory(1 << 20);
-        for (int i = 0; i < 12_000; i++) {
+        for (int i = 0; i < (hasEvicted ? 12_000 : 5_000); i++) {
             cache.run("set", "record:" + i, "r".repeat(100));
         }
-        assertThat(cache.keyspace().size()).isLessThan(12_000);
         storeStrings();
-        long used = fillUp();
+        memory.maxmemory(memory.usedBytesNow() + 200);
 
         for (int i = 0; i < READS; i++) {
             runOnBoth("get", "s1");
         }
 
-        assertThat(memory.usedBytesNow()).isEqualTo(used);
-
-        cache.run("set", "page", "p".repeat(6_000));
-        compression.drain();
-        long keys = cache.keyspace().size();
-        long compressed = compression.stats().keys();
-        for (int i = 0; i < READS; i++) {
-            runOnBoth("get", "s1");
-        }
-
-        assertThat(compression.stats().keys()).isEqualTo(compressed - 1);
-        assertThat(cache.keyspace().size()).isEqualTo(keys);
+        assertThat(compression.stats().keys()).isEqualTo(hasEvicted ? 3 : 4);
     }
 
     @Test
@@ -266,47 +259,91 @@ class CompressedReadsTest {
                 "json.get doc noescape $.n",
                 "json.mget doc doc $.n",
                 "hincrby h3 n 1",
-                "hset h1 n 8",
+                "hset h1 n N",
+                "hset h3 fieldN x",
+                "hlen h3",
+                "hexists h3 n",
+                "httl h3 fields 1 n",
                 "json.get doc $.n",
                 "json.numincrby doc $.n 1"
             })
-    void aValueThatIsAccessedInPartsStaysPlainUntilItsRoomIsNeeded(String command) {
+    void aValueThatIsChangedOrReadInPartsStaysPlainInAFullCacheUntilItIsIdle(String command) {
         storeHashesAndDocument();
-        memory.maxmemory(4 << 20);
-        runOnBoth(command.split(" "));
-        compression.drain();
-        assertThat(compression.stats().keys()).isEqualTo(4);
+        runOnBoth("set", "page", "page".repeat(25_000)); // eviction would empty the partition of a far larger one
+        for (int i = 0; i < 12_000; i++) {
+            cache.run("rpush", "list:" + i, "l".repeat(700));
+        }
+        settle();
+        memory.maxmemory(memory.usedBytesNow() + 200);
+        cache.advance(60_000);
+        runOnBoth("touch", "page", "doc", "h1", "h2", "h3");
 
-        fillUp();
+        for (int i = 0; i < 3; i++) {
+            runOnBoth(command.replace("N", String.valueOf(i)).split(" "));
+            settle();
+        }
+        long reads = compression.stats().reads();
+        runOnBoth(command.replace("N", "9").split(" "));
+        while (memory.evictSome(100, cache.nowMs(), new Random(1)::nextLong)) {
+            settle();
+        }
+        assertThat(compression.stats().keys()).isEqualTo(4);
+        assertThat(compression.stats().reads()).isEqualTo(reads);
+        assertThat(memory.isShortOf(0)).isFalse();
+
+        for (int second = 0; second < 40; second++) {
+            compression.tick();
+        }
         settle();
         assertThat(compression.stats().keys()).isEqualTo(5);
-        runOnBoth(command.split(" "));
         cache.keyspace().check();
     }
 
-    @Test
-    void anEditedValueIsCompressedAgainAfterAMinute() {
-        storeHashesAndDocument();
-        runOnBoth("hset", "h1", "n", "8");
-        for (int second = 0; second < 60; second++) {
-            compression.tick();
-        }
-        compression.drain();
+    @ParameterizedTest
+    @ValueSource(strings = {"hget KEY n", "hset KEY other 1", "hincrby KEY n 1", "hlen KEY"})
+    void onePassOverAllValuesLeavesThemCompressed(String command) {
+        fillWithHashes(500);
 
-        assertThat(compression.stats().keys()).isEqualTo(5);
+        editHashes(500, command);
+        settle();
+
+        assertThat(compression.stats().keys()).isEqualTo(500);
     }
 
     @Test
-    void aWriteWaitsForTheRoomThatReadsHaveTaken() {
-        storeHashesAndDocument();
-        memory.maxmemory(3 << 19);
-        runOnBoth("getbit", "page", "7");
-        String value = "v".repeat(600_000);
+    void hotValuesLeaveHalfOfTheMemoryBesideStateToOthers() {
+        memory.evictionPolicy(EvictionPolicy.VOLATILE_CACHE, 5, 10, 1, cache.nowMs());
+        memory.maxmemory(4 << 20);
+        for (int i = 0; i < 100; i++) {
+            cache.run("hset", "h:" + i, "n", "1", "data", "milk".repeat(10_000));
+            compression.drain();
+        }
+        cache.run("rpush", "state", "s".repeat(2 << 20));
+        for (int i = 0; i < 20_000; i++) {
+            cache.run("set", "record:" + i, "r".repeat(100));
+        }
+        long keys = cache.keyspace().size();
 
-        assertThat(cache.run(cache.newClient(), "set", "new", value)).doesNotContain("OK");
+        for (int round = 0; round < 10; round++) {
+            editHashes(100, "hget KEY n");
+        }
+
+        assertThat(compression.stats().keys()).isBetween(70L, 90L);
+        assertThat(cache.keyspace().size()).isGreaterThan(keys / 2);
+    }
+
+    @Test
+    void aWriteWaitsForTheRoomThatReadsHaveTakenInsteadOfFailing() {
+        storeHashesAndDocument();
+        memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
+        memory.maxmemory(5 << 19);
+        runOnBoth("getbit", "page", "7");
+        runOnBoth("getbit", "page", "7");
+        String value = "v".repeat(1_600_000);
+
+        assertThat(cache.run(cache.newClient(), "set", "new", value)).isEmpty();
         settle();
         assertThat(cache.run("set", "new", value)).contains("OK");
-        assertThat(cache.keyspace().size()).isEqualTo(7);
     }
 
     @Test
@@ -371,24 +408,11 @@ class CompressedReadsTest {
     }
 
     @Test
-    void partialReadsTakeBoundedMemoryWithoutALimit() {
-        storeHashesAndDocument();
-        for (int i = 0; i < 90; i++) {
-            cache.run("copy", "page", "page:" + i);
-            compression.drain();
-            cache.run("getbit", "page:" + i, "7");
-        }
-
-        assertThat(memory.usedBytesNow()).isBetween(32L << 20, 75L << 20);
-    }
-
-    @Test
     void updatingAFieldInAFullCacheNeedsNoRecompression() {
         storeHashesAndDocument();
         runOnBoth("hset", "h1", "seen", "1700000000000");
         settle();
-        long used = memory.usedBytesNow();
-        memory.maxmemory(used + 500);
+        long used = fillUp();
 
         for (int i = 0; i < READS; i++) {
             runOnBoth("hincrby", "h1", "seen", "997");
@@ -587,6 +611,7 @@ class CompressedReadsTest {
         cache.run("hexpire", "h1", "9", "fields", "1", "n");
         cache.run("hexpire", "h3", "9", "fields", "2", "n", "data");
         compression.drain();
+        fillUp();
         cache.keyspace().hold(Keyspace.Hold.REPLICA, true);
         cache.advance(9_001);
 
@@ -626,6 +651,7 @@ class CompressedReadsTest {
 
     @Test
     void aWriteWaitsForTheRoomThatHotValuesHaveTaken() {
+        memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
         fillWithHashes(500);
         memory.maxmemory(0);
         cache.run("rpush", "filler", "f".repeat(1 << 20));

@@ -28,6 +28,9 @@ public final class Dictionaries implements AutoCloseable {
     private final LongConsumer charge;
     private volatile Dictionary current = Dictionary.NONE;
 
+    /** The {@link #trainingTimes} of those in the journal's base snapshot. */
+    private List<Long> saved = List.of();
+
     /** @param charge receives each change of the dictionaries' memory, in bytes */
     public Dictionaries(LongConsumer charge) {
         this.charge = charge;
@@ -82,6 +85,30 @@ public final class Dictionaries implements AutoCloseable {
     public synchronized void forget() {
         live.clear();
         makeCurrent(Dictionary.NONE);
+    }
+
+    /** Compresses new values without a dictionary, until another is added. */
+    public synchronized void withdrawCurrent() {
+        makeCurrent(Dictionary.NONE);
+    }
+
+    public synchronized boolean hasExpired(long nowMs) {
+        return live.stream().anyMatch(each -> each.isExpired(nowMs));
+    }
+
+    /** Returns the {@link Dictionary#trainedMs} of all that a snapshot would contain now. */
+    public synchronized List<Long> trainingTimes() {
+        return live.stream().map(Dictionary::trainedMs).toList();
+    }
+
+    /** Takes the {@link #trainingTimes} from when the journal's base snapshot was begun or loaded. */
+    public synchronized void saved(List<Long> trainingTimes) {
+        saved = trainingTimes;
+    }
+
+    /** Whether the journal's base snapshot has an expired dictionary, and a new one would not. */
+    public synchronized boolean isRewriteDue(long nowMs) {
+        return saved.stream().anyMatch(trainedMs -> Dictionary.isExpired(trainedMs, nowMs)) && !hasExpired(nowMs);
     }
 
     private void makeCurrent(Dictionary next) {

@@ -3,23 +3,20 @@ package dev.torc.store.compression;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** The memory that the {@link HotValues} of all partitions share. Thread-safe. */
+/** The memory that one kind of {@link HotValues} may take in all partitions together. Thread-safe. */
 public final class HotBudget {
-    /** Hot values may take {@code maxmemory} divided by this. */
-    private static final int SHARE = 16;
-
-    private final LongSupplier maxmemory;
+    private final LongSupplier limitBytes;
     private final AtomicLong bytes = new AtomicLong();
     private volatile boolean isCrowded;
 
-    public HotBudget(LongSupplier maxmemory) {
-        this.maxmemory = maxmemory;
+    public HotBudget(LongSupplier limitBytes) {
+        this.limitBytes = limitBytes;
     }
 
     /** Whether hot values may grow by so much. Threads that ask at once can exceed the budget by one value each. */
     boolean admits(long moreBytes) {
-        long limit = maxmemory.getAsLong() / SHARE;
-        boolean fits = limit == 0 || bytes.get() + moreBytes <= limit;
+        long limit = limitBytes.getAsLong();
+        boolean fits = bytes.get() + moreBytes <= limit;
         if (!fits && !isCrowded && moreBytes <= limit) {
             isCrowded = true;
         }
@@ -28,6 +25,10 @@ public final class HotBudget {
 
     void add(long moreBytes) {
         bytes.addAndGet(moreBytes);
+    }
+
+    public long bytes() {
+        return bytes.get();
     }
 
     /** Returns whether other values have kept one from becoming hot since the last call. */

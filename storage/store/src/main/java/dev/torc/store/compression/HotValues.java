@@ -3,23 +3,30 @@ package dev.torc.store.compression;
 import java.util.function.LongConsumer;
 
 /**
- * Finds the values of a partition that are used so often that they should stay plain. Not thread-safe.
+ * Finds the values of a partition for which compression does not pay. Not thread-safe.
  *
- * <p>It counts every fourth use in a four-way set-associative table. A key without a cell decrements the smallest count
- * of its set, as in the Misra-Gries algorithm, so a scan makes nothing hot. The eviction state cannot serve instead,
- * because most policies do not count uses.
+ * <p>A value is <em>hot</em>, and stays plain, after about 16 uses between two {@linkplain #decay decays}. Two suffice
+ * if they are <em>costly</em>: a change discards the work of compressing, and a partial read decompresses far more than
+ * it returns. Costly values have a budget of their own, so that many frequently read values cannot displace them.
+ *
+ * <p>The counts are in a four-way set-associative table. A key without a cell decrements the smallest count of its set,
+ * as in the Misra-Gries algorithm, so a scan makes nothing hot. The eviction state cannot serve instead, because most
+ * policies do not count uses.
  */
 public final class HotValues {
     private static final int WAYS = 4;
     private static final int HOT_COUNT = 4;
+    private static final int COSTLY_COUNT = HOT_COUNT / 2;
     private static final int MAX_COUNT = 15;
-    private static final int BYTES_SHIFT = 4;
+    private static final int COSTLY = 16;
+    private static final int BYTES_SHIFT = 5;
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
-    /** Two words per cell: the key's hash, and {@code bytes << 4 | count}. Only a hot cell has bytes. */
+    /** Two words per cell: the key's hash, and {@code bytes << 5 | COSTLY | count}. Only a hot cell has bytes. */
     private final long[] table;
 
-    private final HotBudget budget;
+    private final HotBudget frequent;
+    private final HotBudget costly;
     private final LongConsumer onCooled;
     private long random = GOLDEN_RATIO;
     private long hotBytes;
@@ -28,28 +35,34 @@ public final class HotValues {
      * @param cells a power of two
      * @param onCooled receives the hash of each key that is no longer hot
      */
-    public HotValues(int cells, HotBudget budget, LongConsumer onCooled) {
+    public HotValues(int cells, HotBudget frequent, HotBudget costly, LongConsumer onCooled) {
         this.table = new long[2 * cells];
-        this.budget = budget;
+        this.frequent = frequent;
+        this.costly = costly;
         this.onCooled = onCooled;
     }
 
-    /** Returns whether to {@link #count} this use. */
+    /** Returns true for a quarter of the ordinary uses, which are all that should be {@linkplain #count counted}. */
     public boolean samples() {
         random = random * GOLDEN_RATIO + 1;
         return random >>> 62 == 0;
     }
 
-    public void count(long hash, int length) {
+    public void count(long hash, int length, boolean isCostly) {
         int cell = cellFor(hash);
-        int count = countAt(cell);
+        int weight = isCostly ? COSTLY_COUNT : 1;
         if (table[cell] == hash) {
-            boolean deserves = count + 1 >= HOT_COUNT || bytesAt(cell) > 0;
-            set(cell, Math.min(count + 1, MAX_COUNT), deserves && budget.admits(length - bytesAt(cell)) ? length : 0);
-        } else if (count > 1) {
+            boolean restarts = isCostly && !isCostlyAt(cell) && bytesAt(cell) == 0; // one costly use must not suffice
+            int count = restarts ? weight : Math.min(countAt(cell) + weight, MAX_COUNT);
+            boolean willBeCostly = isCostly || isCostlyAt(cell);
+            long growth = length - (willBeCostly == isCostlyAt(cell) ? bytesAt(cell) : 0);
+            boolean isHot = (count >= HOT_COUNT || bytesAt(cell) > 0)
+                    && budget(willBeCostly).admits(growth);
+            set(cell, count, willBeCostly, isHot ? length : 0);
+        } else if (countAt(cell) > 1) {
             table[cell + 1]--;
         } else {
-            set(cell, 1, 0);
+            set(cell, weight, isCostly, 0);
             table[cell] = hash;
         }
     }
@@ -62,17 +75,26 @@ public final class HotValues {
         return table[cell] == hash && bytesAt(cell) > 0;
     }
 
-    /** Halves all counts. */
-    public void decay() {
+    /** Whether a value has had a costly use since it was last idle. */
+    public boolean isCostly(long hash) {
+        int cell = cellFor(hash);
+        return table[cell] == hash && isCostlyAt(cell);
+    }
+
+    /** Halves the counts of either the costly values or the others. */
+    public void decay(boolean ofCostly) {
         for (int cell = 0; cell < table.length; cell += 2) {
-            set(cell, countAt(cell) / 2, countAt(cell) > 2 ? bytesAt(cell) : 0);
+            int count = countAt(cell);
+            if (isCostlyAt(cell) == ofCostly) {
+                set(cell, count / 2, ofCostly && count > 1, count > 2 ? bytesAt(cell) : 0);
+            }
         }
     }
 
     /** Makes all values cold. */
     public void clear() {
         for (int cell = 0; cell < table.length; cell += 2) {
-            set(cell, 0, 0);
+            set(cell, 0, false, 0);
         }
     }
 
@@ -89,19 +111,32 @@ public final class HotValues {
         return coldest;
     }
 
-    private void set(int cell, int count, long bytes) {
-        if (bytes == 0 && bytesAt(cell) > 0) {
+    private void set(int cell, int count, boolean isCostly, long bytes) {
+        long before = bytesAt(cell);
+        if (bytes == 0 && before > 0) {
             onCooled.accept(table[cell]);
         }
-        if (bytes != bytesAt(cell)) {
-            budget.add(bytes - bytesAt(cell));
-            hotBytes += bytes - bytesAt(cell);
+        if (isCostly != isCostlyAt(cell) && before > 0) {
+            budget(!isCostly).add(-before);
+            budget(isCostly).add(before);
         }
-        table[cell + 1] = bytes << BYTES_SHIFT | count;
+        if (bytes != before) {
+            budget(isCostly).add(bytes - before);
+            hotBytes += bytes - before;
+        }
+        table[cell + 1] = bytes << BYTES_SHIFT | (isCostly ? COSTLY : 0) | count;
+    }
+
+    private HotBudget budget(boolean isCostly) {
+        return isCostly ? costly : frequent;
     }
 
     private int countAt(int cell) {
         return (int) table[cell + 1] & MAX_COUNT;
+    }
+
+    private boolean isCostlyAt(int cell) {
+        return (table[cell + 1] & COSTLY) != 0;
     }
 
     private long bytesAt(int cell) {

@@ -17,7 +17,6 @@ public final class Elements {
 
     /** HEXISTS and SISMEMBER. */
     public static void contains(Call call, int type) {
-        call.values().expectPartialRead();
         Collection of = call.open(call.key(), type, Access.READ);
         call.reply().integer(of.contains(call.address(2), call.length(2)) ? 1 : 0);
     }

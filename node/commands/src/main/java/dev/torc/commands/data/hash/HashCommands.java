@@ -102,13 +102,11 @@ public final class HashCommands {
     }
 
     private static void get(Call call) {
-        call.values().expectPartialRead();
         Collection hash = read(call);
         replyValue(call, hash, 2);
     }
 
     private static void getSeveral(Call call) {
-        call.values().expectPartialRead();
         Collection hash = read(call);
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {
@@ -127,13 +125,15 @@ public final class HashCommands {
     }
 
     private static void valueLength(Call call) {
-        call.values().expectPartialRead();
         Collection hash = read(call);
         long entry = hash.find(call.address(2), call.length(2));
         call.reply().integer(entry == 0 ? 0 : hash.valueLength(entry));
     }
 
     private static void all(Call call, boolean fields, boolean values) {
+        if (values) {
+            call.values().expectWholeRead();
+        }
         Collection hash = read(call);
         if (fields && values) {
             call.reply().map(hash.count());

@@ -118,6 +118,7 @@ public final class HyperLogLogCommands {
             return;
         }
         Key key = call.key(1);
+        call.values().expectPartialRead(); // usually only the cached cardinality
         long record = call.findView(key);
         long string = record == 0 ? 0 : openWhole(call, record);
         long estimate = record == 0 ? 0 : Header.estimate(string);
