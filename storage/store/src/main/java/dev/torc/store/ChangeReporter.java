@@ -80,7 +80,6 @@ final class ChangeReporter {
 
     /** Reports that a command wanted to read a key that does not exist. */
     void missed(int db, Key key) {
-        partition.misses++;
         KeyListener to = observer;
         if (to != null) {
             to.missed(db, key.address(), key.length());

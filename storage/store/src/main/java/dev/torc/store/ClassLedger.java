@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * keys count as state. Under that policy the ledger also keeps each slot's {@link Evictor#VOLATILE_BIT} set for cache
  * entries only, so that eviction finds them without reading other records.
  *
- * <p>Under other policies nothing is counted, except in checked mode, where every test verifies the counts.
+ * <p>Under other policies nothing is counted, except in checked mode, where every test verifies the counts. The
+ * {@link LargestKeys} are tracked under every policy.
  *
  * <p>Guarded by the partition's lock. Other threads may read {@link #total} and get slightly stale values.
  */
 final class ClassLedger {
     /** An entry's average share of the index, which is about 80% full. */
-    private static final int INDEX_BYTES = 10;
+    static final int INDEX_BYTES = 10;
 
     final ClassCounts total = new ClassCounts();
     final LargestKeys largest = new LargestKeys();
@@ -48,7 +49,6 @@ final class ClassLedger {
             return;
         }
         total.clear();
-        largest.clear();
         for (int db = 0; db < partition.keyspace.hidden(); db++) {
             if (partition.index(db) instanceof Index index) {
                 recount(db, index);
@@ -65,7 +65,6 @@ final class ClassLedger {
                 KeyClass keyClass = of(db, record);
                 if (keyClass != null) {
                     count(db, keyClass, 1, bytes(record));
-                    noteSize(db, keyClass, record, bytes(record));
                 }
                 mark(slot, keyClass);
             });
@@ -111,29 +110,31 @@ final class ClassLedger {
 
     /** Counts a new record, whose value need not be written yet. Its nodes follow with {@link #resized}. */
     void added(int db, long record, @Nullable KeyClass keyClass) {
+        long bytes = recordBytes(record);
         if (keyClass != null) {
-            long bytes = recordBytes(record);
             count(db, keyClass, 1, bytes);
-            noteSize(db, keyClass, record, bytes);
         }
+        noteSize(db, record, bytes);
     }
 
     /** Subtracts an entry, with its nodes, before it is removed or overwritten. */
     void removing(int db, long record) {
+        long bytes = bytes(record);
         if (of(db, record) instanceof KeyClass keyClass) {
-            long bytes = bytes(record);
             count(db, keyClass, -1, -bytes);
-            if (keyClass != KeyClass.CACHE_ENTRY && bytes >= LargestKeys.MIN_BYTES) {
-                largest.note(db, partition.hashOf(record), 0);
-            }
+        }
+        if (bytes >= LargestKeys.MIN_BYTES) {
+            largest.note(db, partition.hashOf(record), 0);
         }
     }
 
     /** Counts a change in the size of an entry's nodes or chunk. */
     void resized(int db, long record, long moreBytes) {
-        if (moreBytes != 0 && of(db, record) instanceof KeyClass keyClass) {
-            count(db, keyClass, 0, moreBytes);
-            noteSize(db, keyClass, record, bytes(record));
+        if (moreBytes != 0) {
+            if (of(db, record) instanceof KeyClass keyClass) {
+                count(db, keyClass, 0, moreBytes);
+            }
+            noteSize(db, record, bytes(record));
         }
     }
 
@@ -147,9 +148,9 @@ final class ClassLedger {
         if (before != null) {
             long oldBytes = Record.isCompressed(by) ? bytes(old) : recordBytes(old);
             count(db, before, 0, recordBytes(by) - oldBytes);
-            if (Record.typeInHeader(by) == Record.STRING) {
-                noteSize(db, before, by, recordBytes(by));
-            }
+        }
+        if (!LargeCollections.isLarge(old)) {
+            noteSize(db, by, recordBytes(by));
         }
         partition.databases.indexForWriting(db).replaceRecord(slot, by);
         reclassify(db, by, before);
@@ -165,7 +166,6 @@ final class ClassLedger {
             long bytes = bytes(record);
             count(db, before, -1, -bytes);
             count(db, after, 1, bytes);
-            noteSize(db, after, record, bytes);
             mark(partition.databases.indexForWriting(db).locateRecord(partition.hashOf(record), record), after);
             partition.memory().publish();
         }
@@ -182,8 +182,8 @@ final class ClassLedger {
         total.add(keyClass, keys, bytes);
     }
 
-    private void noteSize(int db, KeyClass keyClass, long record, long bytes) {
-        if (bytes >= LargestKeys.MIN_BYTES && keyClass != KeyClass.CACHE_ENTRY) {
+    private void noteSize(int db, long record, long bytes) {
+        if (bytes >= LargestKeys.MIN_BYTES && db != partition.keyspace.hidden()) {
             largest.note(db, partition.hashOf(record), bytes);
         }
     }

@@ -210,7 +210,9 @@ final class ExpiryCrawler {
     private void remove(int db, Index index, long hash, long slot) {
         long value = Memory.getLong(slot);
         partition.reporter.delete(db, hash, Index.record(value), Cause.EXPIRED);
-        partition.stats().expired += db == partition.keyspace.hidden() ? 0 : 1;
+        if (db != partition.keyspace.hidden()) {
+            partition.countExpired(db, Index.record(value));
+        }
         free(db, index, hash, slot);
     }
 

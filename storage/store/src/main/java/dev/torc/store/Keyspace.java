@@ -14,6 +14,8 @@ import dev.torc.store.lock.LongWait;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.NotesEditor;
 import dev.torc.store.notes.PassingNotes;
+import dev.torc.store.prefixes.PrefixCounters;
+import dev.torc.store.prefixes.PrefixTotals;
 import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -49,6 +51,7 @@ public final class Keyspace {
     private final KeyspaceMemory memory;
     private final KeyspaceWalks walks;
     private final CurveSampler curve;
+    private final PrefixCounters prefixes;
     private final Invalidations invalidations;
     private final ClockSkewLimit skewLimit = new ClockSkewLimit();
     private final UniqueNumbers uniqueNumbers = new UniqueNumbers(skewLimit);
@@ -94,7 +97,9 @@ public final class Keyspace {
         this.databases = databases;
         this.pages = pages;
         this.partitionBits = Integer.numberOfTrailingZeros(partitions);
-        this.hasher = new Hasher(random.getAsLong());
+        long seed = random.getAsLong();
+        this.hasher = new Hasher(seed);
+        this.prefixes = new PrefixCounters(databases, seed, skewLimit::nowMs);
         this.partitions = new Partition[partitions];
         this.memory = new KeyspaceMemory(this, this.partitions);
         this.invalidations = new Invalidations(this, skewLimit);
@@ -170,6 +175,15 @@ public final class Keyspace {
     /** Returns the object that estimates the hit ratio with less or more memory. */
     public CurveSampler curve() {
         return curve;
+    }
+
+    public PrefixCounters prefixes() {
+        return prefixes;
+    }
+
+    /** Adds the hits, misses, evictions and expirations of each prefix. Takes no partition's lock. */
+    public void addPrefixCounters(PrefixTotals totals) {
+        prefixes.addTo(totals, figure -> sum(partition -> partition.stats().count(figure)));
     }
 
     public UniqueNumbers uniqueNumbers() {

@@ -3,8 +3,8 @@ package dev.torc.store;
 import java.util.Arrays;
 
 /**
- * Remembers a partition's largest keys other than cache entries, because sampling would miss one backlog among a
- * million small keys. The sizes only decide which keys are remembered, so readers must look each key up.
+ * Remembers a partition's largest keys, because sampling would miss one backlog among a million small keys. The sizes
+ * only decide which keys are remembered, so readers must look each key up.
  *
  * <p>Guarded by the partition's lock.
  */
@@ -53,9 +53,5 @@ final class LargestKeys {
 
     void discard(int db) {
         Arrays.setAll(sizes, row -> dbs[row] == db ? 0 : sizes[row]);
-    }
-
-    void clear() {
-        Arrays.fill(sizes, 0);
     }
 }

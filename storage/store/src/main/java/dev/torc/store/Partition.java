@@ -11,6 +11,7 @@ import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.Evictor;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.lock.LongWait;
+import dev.torc.store.prefixes.Figure;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * {@link PartitionTags}           knows entries whose tags were invalidated, and frees them
  * {@link PartitionMemory}         figures and compaction
  * {@link ChangeReporter}          reports to the sink and the {@link KeyListener}; {@link PartitionStats} has counters
- * {@link SampledKeys}             reports a sample of the keys, for the curve of hits by memory
+ * {@link SampledKeys}             reports a sample of the keys, for the hit curve and the prefixes
  * {@link PartitionCut}            entries that a snapshot still has to save
  * </pre>
  *
@@ -117,7 +118,7 @@ public final class Partition extends PartitionCounters {
         this.stats = new PartitionStats(this, keyspace.databases());
         this.evictor = new Evictor(heap, keyspace.databases(), firstHash, keyspace.partitionBits(), seed, nowMs);
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
-        this.sampled = new SampledKeys(keyspace, this);
+        this.sampled = new SampledKeys(keyspace, this, seed);
         this.reporter = new ChangeReporter(keyspace, this, stats, sampled);
         this.strings = new StringEditor(this);
         this.extensions = new ExtensionEditor(this);
@@ -332,7 +333,7 @@ public final class Partition extends PartitionCounters {
             }
         }
         if (access == Access.READ || access == Access.INSPECT) {
-            hits++;
+            sampled.count(Figure.HITS, ++hits, db, key, 1);
             sampled.read(db, key.hash(), record, access == Access.READ, nowMs);
         }
         return record;
@@ -378,10 +379,24 @@ public final class Partition extends PartitionCounters {
     /** Counts a look-up that found nothing, and returns 0. */
     private long miss(int db, Key key, long nowMs, Access access) {
         if (access == Access.READ || access == Access.INSPECT) {
+            countMiss(db, key);
             reporter.missed(db, key);
             sampled.read(db, key.hash(), 0, access == Access.READ, nowMs);
         }
         return 0;
+    }
+
+    void countMiss(int db, Key key) {
+        sampled.count(Figure.MISSES, ++misses, db, key, 1);
+    }
+
+    /** Takes back the miss of a command that will look again. */
+    public void forgetMiss(int db, Key key) {
+        sampled.count(Figure.MISSES, misses--, db, key, -1);
+    }
+
+    void countExpired(int db, long record) {
+        sampled.count(Figure.EXPIRATIONS, ++stats.expired, db, record);
     }
 
     /** Counts a change of a key as its use, under the policies that count nothing else. */
@@ -421,7 +436,7 @@ public final class Partition extends PartitionCounters {
                 evict(db, key.hash(), slot);
             }
         } else if (keyspace.mayDelete()) {
-            stats.expired++;
+            countExpired(db, record);
             remove(db, key.hash(), slot, Cause.EXPIRED);
         }
     }
@@ -604,7 +619,7 @@ public final class Partition extends PartitionCounters {
             boolean hadExpiry = Record.hasExpiry(old);
             boolean isExpired = Record.isExpired(old, nowMs);
             if (isExpired) {
-                stats.expired++;
+                countExpired(db, old);
             }
             reporter.overwriting(isExpired);
             if (offered == 0
@@ -808,8 +823,8 @@ public final class Partition extends PartitionCounters {
         if (classes.keepsState() && classes.of(db, Index.recordAt(slot)) == KeyClass.SHORT_LIVED) {
             stats.evictedShortLived++;
         }
+        sampled.count(Figure.EVICTIONS, ++stats.evicted, db, Index.recordAt(slot));
         remove(db, hash, slot, Cause.EVICTED);
-        stats.evicted++;
     }
 
     /** Reports a key's removal, removes it from the index and frees its record. */

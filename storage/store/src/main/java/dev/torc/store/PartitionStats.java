@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import dev.torc.store.prefixes.Figure;
+
 /**
  * A partition's counters, written under its lock. Other threads read them without the lock, and get values that are
  * slightly out of date.
@@ -21,11 +23,6 @@ public final class PartitionStats {
     PartitionStats(PartitionCounters frequent, int databases) {
         this.frequent = frequent;
         this.volatileKeys = new long[databases + 1];
-    }
-
-    /** Takes back the miss of a command that will look again. */
-    public void forgetMiss() {
-        frequent.misses--;
     }
 
     void addChanges(long count) {
@@ -56,6 +53,17 @@ public final class PartitionStats {
 
     public long evicted() {
         return evicted;
+    }
+
+    /** Returns one of the {@link Figure#COUNTERS}. */
+    long count(Figure figure) {
+        return switch (figure) {
+            case HITS -> hits();
+            case MISSES -> misses();
+            case EVICTIONS -> evicted;
+            case EXPIRATIONS -> expired;
+            case KEYS, BYTES, UNEVICTABLE_BYTES -> throw new IllegalArgumentException(figure + " counts no events");
+        };
     }
 
     /** Returns the number of fields of hashes that have expired. */

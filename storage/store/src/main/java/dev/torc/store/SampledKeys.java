@@ -5,10 +5,12 @@ import dev.torc.store.curve.CurveSampler;
 import dev.torc.store.curve.DeleteObserver;
 import dev.torc.store.curve.MissCause;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.prefixes.Figure;
+import dev.torc.store.prefixes.PrefixCounters;
 
 /**
- * Tells the {@link CurveSampler} what happens to the keys of one partition. A key outside the sample costs one test of
- * its hash. Guarded by the partition's lock.
+ * Tells the {@link CurveSampler} and the {@link PrefixCounters} what happens to the keys of one partition. An event
+ * outside their samples costs one test of a hash for each. Guarded by the partition's lock.
  */
 final class SampledKeys {
     /**
@@ -20,14 +22,46 @@ final class SampledKeys {
     private final Partition partition;
     private final long[] tags = new long[Extension.TAGS_MAX];
     private final CurveSampler sampler;
+    private final PrefixCounters prefixes;
+    private final long seed;
     private long lastHash;
     private long lastMs;
     private int repeats;
 
-    SampledKeys(Keyspace keyspace, Partition partition) {
+    SampledKeys(Keyspace keyspace, Partition partition, long seed) {
         this.keyspace = keyspace;
         this.partition = partition;
         this.sampler = keyspace.curve();
+        this.prefixes = keyspace.prefixes();
+        this.seed = seed;
+    }
+
+    /**
+     * Counts a hit or miss for the key's prefix.
+     *
+     * @param serial the partition's count of such events, including this one
+     * @param sign 1, or -1 to take the partition's last such event back
+     */
+    void count(Figure figure, long serial, int db, Key key, int sign) {
+        int weight = prefixes.weight(figure, seed + serial);
+        if (weight != 0) {
+            countSampled(figure, db, key.address(), key.length(), sign * weight);
+        }
+    }
+
+    /** Counts an eviction or expiration for the prefix of a record that is still in memory. */
+    void count(Figure figure, long serial, int db, long record) {
+        int weight = prefixes.weight(figure, seed + serial);
+        if (weight != 0) {
+            long layout = Record.layout(record);
+            countSampled(figure, db, Record.keyAddress(record, layout), Record.keyLength(layout), weight);
+        }
+    }
+
+    private void countSampled(Figure figure, int db, long key, int keyLength, int weight) {
+        if (db != keyspace.hidden()) {
+            prefixes.add(figure, db, key, keyLength, weight);
+        }
     }
 
     /** Reports a look-up that counts as hit or miss; {@code record} is 0 for a miss. */

@@ -24,6 +24,10 @@ final class SegmentList {
         return size;
     }
 
+    long get(int position) {
+        return segments[position];
+    }
+
     boolean contains(long segment) {
         return Segment.position(segment) < size && segments[Segment.position(segment)] == segment;
     }

@@ -8,11 +8,12 @@
  *
  * <h2>Subpackages</h2>
  *
- * <p>Eight are below this package, and independent of partitions and records: {@link dev.torc.store.hashing},
+ * <p>Nine are below this package, and independent of partitions and records: {@link dev.torc.store.hashing},
  * {@link dev.torc.store.lock}, {@link dev.torc.store.notes}, {@link dev.torc.store.eviction},
- * {@link dev.torc.store.compression}, {@link dev.torc.store.ssd}, {@link dev.torc.store.tags} and
- * {@link dev.torc.store.curve}. Two are above it, and use only its public API: {@link dev.torc.store.types} and
- * {@link dev.torc.store.marks}. A new class belongs in one of these unless it needs a partition's internals.
+ * {@link dev.torc.store.compression}, {@link dev.torc.store.ssd}, {@link dev.torc.store.tags},
+ * {@link dev.torc.store.prefixes} and {@link dev.torc.store.curve}. Two are above it, and use only its public API:
+ * {@link dev.torc.store.types} and {@link dev.torc.store.marks}. A new class belongs in one of these unless it needs a
+ * partition's internals.
  *
  * <h2>Rooms</h2>
  *
@@ -94,7 +95,7 @@
  *   own     IndexedRecords
  *   uses    records index keyspace expiry ssd compression
  *
- * sampling: feeds the hit curve
+ * sampling: feeds the hit curve and the counters of prefixes
  *   shared  SampledKeys StoreFigures
  *   uses    records keyspace editors maxmemory ssd tags changes
  * </pre>

@@ -1,6 +1,7 @@
 package dev.torc.savings;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.prefixes.PrefixSample;
 import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionaries;
 import dev.torc.store.compression.Dictionary;
@@ -8,11 +9,12 @@ import dev.torc.store.compression.Samples;
 import dev.torc.store.compression.StoredForm;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,14 +24,14 @@ import java.util.stream.Stream;
  */
 final class SampledValues implements AutoCloseable {
     private static final int MAX_KINDS = 20;
+
+    /** The rest of a name does not affect its prefix. */
+    private static final int MAX_NAME_BYTES = 256;
+
     private static final int HALF_BYTES = Dictionary.MAX_BYTES * Samples.BYTES_PER_DICTIONARY_BYTE;
 
     /** Room for the rest of the round in which the sample fills up. */
     private static final int SPARE_BYTES = SavingsEstimator.KEYS_PER_ROUND / 2 * Samples.MAX_LENGTH;
-
-    /** Up to three leading words, each with its separator. Versions such as "v2" count as words, but IDs do not. */
-    private static final Pattern PREFIX =
-            Pattern.compile("^(:\\d:)?(\\{?(?![a-f]{8})([A-Za-z]{1,32}|v\\d{1,2})}?[:/._|#-]{1,2}){1,3}");
 
     /** The start of gzip, zlib, zstd or LZ4 data. Frameworks put a short header before it. */
     private static final Pattern MAGIC =
@@ -44,7 +46,8 @@ final class SampledValues implements AutoCloseable {
      * @param sample its number in its half, or -1 if a server would not compress it
      * @param magicShare the share of its bytes that look compressed
      */
-    private record Entry(String pattern, long length, int half, int sample, double magicShare) {}
+    @SuppressWarnings("ArrayRecordComponent") // entries are never compared
+    private record Entry(byte[] key, long length, int half, int sample, double magicShare) {}
 
     private final List<Samples> halves =
             List.of(new Samples(HALF_BYTES + SPARE_BYTES), new Samples(HALF_BYTES + SPARE_BYTES));
@@ -52,11 +55,6 @@ final class SampledValues implements AutoCloseable {
 
     private static boolean isCandidate(long length) {
         return length >= StoredForm.MIN_LENGTH && length <= StoredForm.MAX_LENGTH;
-    }
-
-    static String patternOf(byte[] key) {
-        Matcher prefix = PREFIX.matcher(new String(key, 0, Math.min(key.length, 128), StandardCharsets.ISO_8859_1));
-        return prefix.find() ? prefix.group() + "*" : "(no prefix)";
     }
 
     boolean isFull() {
@@ -75,7 +73,7 @@ final class SampledValues implements AutoCloseable {
             boolean isKept =
                     isCandidate(length) && start.length > 0 && halves.get(half).add(value.address(), start.length);
             entries.add(new Entry(
-                    patternOf(key),
+                    Arrays.copyOf(key, Math.min(key.length, MAX_NAME_BYTES)),
                     length,
                     half,
                     isKept ? halves.get(half).count() - 1 : -1,
@@ -92,6 +90,9 @@ final class SampledValues implements AutoCloseable {
 
     /** @param weight how many keys each sampled one stands for */
     List<Savings.Kind> compress(double weight, int dictionaryBytes) {
+        PrefixSample names = new PrefixSample();
+        entries.forEach(entry -> names.add(0, entry.key, entry.length, 1));
+        Function<byte[], String> prefixes = names.rowOfKey(0);
         Map<String, Savings.Kind> byPattern = new TreeMap<>();
         try (Dictionaries dictionaries = new Dictionaries(_ -> {})) {
             List<Dictionary> trained = halves.stream()
@@ -105,10 +106,11 @@ final class SampledValues implements AutoCloseable {
                         ? 1
                         : (double) half.storedLength(entry.sample, codec, trained.get(1 - entry.half))
                                 / half.length(entry.sample);
+                String pattern = prefixes.apply(entry.key);
                 byPattern.merge(
-                        entry.pattern,
+                        pattern,
                         new Savings.Kind(
-                                entry.pattern,
+                                pattern,
                                 weight,
                                 weight * entry.length,
                                 weight * entry.length * share,

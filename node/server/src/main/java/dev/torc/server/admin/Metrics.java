@@ -26,6 +26,7 @@ import dev.torc.memory.Heap;
 import dev.torc.store.KeyCensus.Group;
 import dev.torc.store.KeyClass;
 import dev.torc.store.Keyspace;
+import dev.torc.store.prefixes.Prefix;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -347,8 +348,8 @@ final class Metrics {
     /** A scraper is no ACL user, so the labels omit identifiers. */
     private static void largestKeys(KeyClass keyClass, List<Group> groups, Exposition out) {
         Map<List<String>, Long> bytesByLabels = new LinkedHashMap<>();
-        groups.forEach(
-                group -> bytesByLabels.merge(List.of("db" + group.db(), group.firstWord()), group.bytes(), Long::sum));
+        groups.forEach(group -> bytesByLabels.merge(
+                List.of("db" + group.db(), Prefix.firstWord(group.name())), group.bytes(), Long::sum));
         bytesByLabels.forEach((labels, bytes) -> out.gauge(
                 "torc_largest_keys_bytes",
                 "Bytes of the largest keys and prefixes of a class that uses too much memory",

@@ -299,6 +299,7 @@ class ArchitectureTest {
                         "dev.torc.backup..",
                         "dev.torc.objects..",
                         "dev.torc.savings..",
+                        "dev.torc.prefixes..",
                         "dev.torc.nodes..",
                         "dev.torc.terminal..")
                 .layer("cluster")
@@ -388,6 +389,7 @@ class ArchitectureTest {
                         "store.compression",
                         "store.ssd",
                         "store.tags",
+                        "store.prefixes",
                         "store.eviction",
                         "store.notes",
                         "store.lock",
@@ -410,6 +412,8 @@ class ArchitectureTest {
                 .mayNotAccessAnyLayer()
                 .whereLayer("store.tags")
                 .mayOnlyAccessLayers("store.hashing")
+                .whereLayer("store.prefixes")
+                .mayNotAccessAnyLayer()
                 .whereLayer("store.lock")
                 .mayNotAccessAnyLayer()
                 .whereLayer("store.hashing")

@@ -40,6 +40,7 @@ public final class ServerCommands {
                 .on("lolwut", Lolwut::lolwut)
                 .on("torc|hotkeys", TorcCommand::hotKeys)
                 .on("torc|bigkeys", TorcCommand::bigKeys)
+                .on("torc|prefixes", PrefixesCommand::run)
                 .on("torc|slots", TorcCommand::slots)
                 .on("torc|load", TorcCommand::load);
     }

@@ -268,7 +268,7 @@ public final class ShieldedReads {
         Reader reader = Reader.find(client);
         long giveUpMs = reader == null ? 0 : reader.takeGiveUpMs(key.hash());
         if (mayWait && waits(call, shield, key, known, giveUpMs, nowMs)) {
-            call.partition(key).stats().forgetMiss();
+            call.partition(key).forgetMiss(call.db(), key);
             return;
         }
         if (giveUpMs != 0) {
@@ -313,7 +313,7 @@ public final class ShieldedReads {
     }
 
     private static CommandException askAgain(Call call, Key key, AskAgain advice) {
-        call.partition(key).stats().forgetMiss();
+        call.partition(key).forgetMiss(call.db(), key);
         return new CommandException(advice.text());
     }
 

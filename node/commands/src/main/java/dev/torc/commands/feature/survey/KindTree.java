@@ -2,9 +2,9 @@ package dev.torc.commands.feature.survey;
 
 import dev.torc.protocol.kinds.KeyKind;
 import dev.torc.protocol.kinds.KindCounter;
+import dev.torc.store.prefixes.NameParts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -69,12 +69,12 @@ final class KindTree {
     /** Returns the node for the present part, or null if there is no room for it. */
     private @Nullable Node child(Node parent, int nodesMax) {
         Node found = find(parent);
-        if (found == null && parts.type == NameParts.Type.WORD && parent.children.size() >= WORDS_MAX) {
+        if (found == null && parts.type() == NameParts.Type.WORD && parent.children.size() >= WORDS_MAX) {
             parts.widen();
             found = find(parent);
         }
         if (found == null && nodes < nodesMax && parent.children.size() < CHILDREN_MAX) {
-            found = new Node(Arrays.copyOfRange(parts.name, parts.start, parts.textEnd), parts.type);
+            found = new Node(parts.text(), parts.type());
             parent.children.add(found);
             nodes++;
         }
@@ -84,8 +84,7 @@ final class KindTree {
     private @Nullable Node find(Node parent) {
         for (int i = 0; i < parent.children.size(); i++) {
             Node child = parent.children.get(i);
-            if (child.type == parts.type
-                    && Arrays.equals(child.text, 0, child.text.length, parts.name, parts.start, parts.textEnd)) {
+            if (child.type == parts.type() && parts.hasText(child.text)) {
                 return child;
             }
         }

@@ -3,8 +3,8 @@
  * reply, and costs nothing on a hit.
  *
  * <p>Reading order: {@code LoadSurvey} (what commands call), {@code PartitionLoads} (which keys are sampled),
- * {@code FollowedKey} (what a SET means), {@code KindTree} and {@code NameParts} (kinds of keys). Suggestions are
- * derived in {@link dev.torc.protocol.kinds}.
+ * {@code FollowedKey} (what a SET means), {@code KindTree} (kinds of keys). Suggestions are derived in
+ * {@link dev.torc.protocol.kinds}.
  */
 @NullMarked
 package dev.torc.commands.feature.survey;

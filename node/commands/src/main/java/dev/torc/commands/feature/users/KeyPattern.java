@@ -2,6 +2,7 @@ package dev.torc.commands.feature.users;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
+import dev.torc.store.prefixes.Prefix;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -28,6 +29,26 @@ record KeyPattern(byte[] glob, boolean reads, boolean writes) {
         int prefix = prefixLength();
         boolean endsWithColon = prefix == length + 1 && glob[length] == ':';
         return writes && prefix >= 0 && startsWith(name, length, glob, endsWithColon ? length : prefix);
+    }
+
+    /** Returns whether the pattern allows reading every key that has a prefix. */
+    boolean readsAll(Prefix prefix) {
+        return reads
+                && (matchesAll()
+                        || (prefix.isWholeName() || endsInWildcard())
+                                && prefix.starts().stream().allMatch(start -> Glob.matches(glob, start, false)));
+    }
+
+    /** Returns whether the pattern matches every continuation of a name that it matches. */
+    private boolean endsInWildcard() {
+        boolean isInClass = false;
+        for (int at = 0; at < glob.length - 1; at++) {
+            if (glob[at] == '\\' && ++at == glob.length - 1) {
+                return false;
+            }
+            isInClass = glob[at] == '[' || isInClass && (glob[at] != ']' || "\\-".indexOf(glob[at - 1]) >= 0);
+        }
+        return !isInClass && glob.length > 0 && glob[glob.length - 1] == '*';
     }
 
     /** Returns the length of PREFIX if the pattern is {@code PREFIX*} without other wildcards, and otherwise -1. */

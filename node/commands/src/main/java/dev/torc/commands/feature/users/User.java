@@ -6,6 +6,7 @@ import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Glob;
+import dev.torc.store.prefixes.Prefix;
 import dev.torc.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -273,6 +274,11 @@ public final class User {
     public @Nullable Predicate<String> readableKeys(int db) {
         List<KeyPattern> patterns = keysIn(db).filter(KeyPattern::reads).toList();
         return patterns.stream().anyMatch(KeyPattern::matchesAll) ? null : matching(patterns);
+    }
+
+    /** Returns whether the user may read every key that has a prefix. */
+    public boolean mayRead(Prefix prefix) {
+        return keysIn(prefix.db()).anyMatch(pattern -> pattern.readsAll(prefix));
     }
 
     /** Returns which keys of a database the user may write by any set of its rights. */

@@ -152,6 +152,7 @@ public final class Totals {
         LoopStats.of(server).all().forEach(CommandStats::reset);
         Keyspace keyspace = server.keyspace();
         keyspace.forEachPartition(partition -> partition.stats().reset());
+        keyspace.prefixes().reset();
         keyspace.curve().resetCounts();
         LoadSurvey.restart(server);
         server.clients().resetCounters();

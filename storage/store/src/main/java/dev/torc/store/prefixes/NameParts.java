@@ -1,6 +1,7 @@
-package dev.torc.commands.feature.survey;
+package dev.torc.store.prefixes;
 
 import dev.torc.memory.Memory;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -9,8 +10,8 @@ import java.util.Arrays;
  *
  * <p>A word is never more than printable UTF-8. From the first other byte on, the rest of a name is one identifier.
  */
-final class NameParts {
-    enum Type {
+public final class NameParts {
+    public enum Type {
         WORD,
         NUMBER,
         IDENTIFIER
@@ -24,8 +25,8 @@ final class NameParts {
     /** How Java's serialization begins a string. Two bytes of length follow. */
     private static final byte[] SERIALIZED = {(byte) 0xAC, (byte) 0xED, 0, 5, 't'};
 
-    /** Stands in {@link #name} for a byte that a pattern matches by {@code ?}. */
-    static final byte ANY = 0;
+    /** Stands in a part's {@link #text} for a byte that a pattern matches by {@code ?}. */
+    public static final byte ANY = 0;
 
     final byte[] name = new byte[NAME_BYTES_MAX];
 
@@ -35,28 +36,56 @@ final class NameParts {
     int textEnd;
     Type type = Type.WORD;
 
-    private int wordStart;
-    private int end;
+    int wordStart;
+    int end;
+
+    /** The length of a serialized string's header, or 0. */
+    int headerBytes;
+
+    /** Whether the name has a byte that is not printable. */
+    boolean isBinary;
+
     private int length;
 
     /** Whether an identifier follows the first {@link #length} bytes. */
     private boolean hasRest;
 
-    void begin(long address, int keyLength) {
-        int copied = Math.min(keyLength, name.length);
-        for (int i = 0; i < copied; i++) {
+    /** Returns a text behind the header of a serialized string. */
+    static byte[] serialized(int length, byte[] text) {
+        return ByteBuffer.allocate(SERIALIZED.length + Short.BYTES + text.length)
+                .put(SERIALIZED)
+                .putShort((short) length)
+                .put(text)
+                .array();
+    }
+
+    public void begin(long address, int keyLength) {
+        for (int i = 0; i < Math.min(keyLength, name.length); i++) {
             name[i] = Memory.getByte(address + i);
         }
-        length = skipSerialized(copied);
+        beginCopied(keyLength);
+    }
+
+    void begin(byte[] key) {
+        System.arraycopy(key, 0, name, 0, Math.min(key.length, name.length));
+        beginCopied(key.length);
+    }
+
+    private void beginCopied(int keyLength) {
+        int copied = Math.min(keyLength, name.length);
+        headerBytes = skipSerialized(copied);
+        length = headerBytes;
         while (length < copied && characterBytes(length, copied) > 0) {
             length += characterBytes(length, copied);
         }
+        isBinary = length < Math.min(copied, name.length - 3); // the copy may end within a character
         hasRest = length < keyLength;
         while (hasRest && length > 0 && isOfWord(length - 1)) {
             length--;
         }
         if (hasRest && !hasLetters()) {
             length = 0;
+            headerBytes = 0;
         }
         end = 0;
     }
@@ -102,7 +131,7 @@ final class NameParts {
     }
 
     /** Moves to the next part. Returns false if there is none. */
-    boolean next() {
+    public boolean next() {
         start = end;
         while (end < length && !isOfWord(end)) {
             end++;
@@ -125,8 +154,30 @@ final class NameParts {
         return true;
     }
 
+    public Type type() {
+        return type;
+    }
+
+    /** Returns the part's separators, and its word if it is one. */
+    public byte[] text() {
+        return Arrays.copyOfRange(name, start, textEnd);
+    }
+
+    public boolean hasText(byte[] text) {
+        return Arrays.equals(text, 0, text.length, name, start, textEnd);
+    }
+
+    boolean isFollowedBy(char separator) {
+        return end < length && name[end] == separator;
+    }
+
+    /** Whether the part is the number in {@code :1:}, with which Django begins its keys. */
+    boolean isDjangoVersion() {
+        return wordStart == 1 && name[0] == ':' && end - wordStart <= 2 && skip(wordStart, true) == end;
+    }
+
     /** Takes the part's word for an identifier, with all words that are joined to it. */
-    void widen() {
+    public void widen() {
         while (end < length && isJoiner(end)) {
             end = endOfWord(end + 1);
         }
@@ -139,8 +190,7 @@ final class NameParts {
         int letters = skip(wordStart, false) - wordStart;
         int bytes = end - wordStart;
         if (skip(wordStart, true) == end) {
-            boolean isDjangosVersion = wordStart == 1 && name[0] == ':' && bytes <= 2;
-            return isDjangosVersion ? Type.WORD : Type.NUMBER;
+            return isDjangoVersion() ? Type.WORD : Type.NUMBER;
         }
         if (letters == bytes) {
             return isRandom(wordStart, end) ? Type.IDENTIFIER : Type.WORD;
