@@ -60,6 +60,7 @@ nav:
       - Observe:
           - Monitoring: monitoring.md
           - Console: console.md
+          - Key prefixes: prefixes.md
           - Hit curve: hit-curve.md
           - Troubleshooting: troubleshooting.md
   - Reference:

@@ -14,7 +14,7 @@ final class CommandIndex {
             new Group("Keep it fresh", List.of("shield", "follow", "cache", "relay", "regions")),
             new Group("Inspect it", List.of("console", "sql", "script", "check")),
             new Group("Move data", List.of("sync", "warm", "backup", "restore")),
-            new Group("Measure and plan", List.of("bench", "replay", "compression", "plan")),
+            new Group("Measure and plan", List.of("bench", "replay", "prefixes", "compression", "plan")),
             new Group("Build Torc", List.of("test", "lint", "package", "train")));
 
     private CommandIndex() {}

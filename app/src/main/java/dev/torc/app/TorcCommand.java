@@ -22,6 +22,7 @@ import dev.torc.backup.RestoreCommand;
 import dev.torc.follow.FollowCommand;
 import dev.torc.load.BenchCommand;
 import dev.torc.plan.PlanCommand;
+import dev.torc.prefixes.PrefixesCommand;
 import dev.torc.relay.RelayCommand;
 import dev.torc.replay.ReplayCommand;
 import dev.torc.savings.CompressionCommand;
@@ -53,6 +54,7 @@ import picocli.CommandLine.Model.OptionSpec;
             CacheCommand.class,
             ShieldCommand.class,
             CompressionCommand.class,
+            PrefixesCommand.class,
             ConsoleCommand.class,
             SqlCommand.class,
             ScriptCommand.class,

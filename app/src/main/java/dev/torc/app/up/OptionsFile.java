@@ -29,7 +29,7 @@ public final class OptionsFile {
     private static final String VARIABLE = "TORC_CONFIG";
 
     private static final Set<String> COMMANDS =
-            Set.of("up", "cluster", "console", "shield", "compression", "backup", "restore", "sql");
+            Set.of("up", "cluster", "console", "shield", "compression", "prefixes", "backup", "restore", "sql");
 
     private OptionsFile() {}
 

@@ -10,6 +10,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.execution.Dispatcher;
 import dev.torc.commands.feature.search.StoredIndexes;
+import dev.torc.commands.feature.server.PrefixesCommand;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.memory.Memory;
@@ -377,6 +378,7 @@ public final class CommandFixture implements AutoCloseable {
     public void close() {
         try {
             StoredIndexes.of(server).close();
+            PrefixesCommand.stop(server);
             keyspace.check();
         } finally {
             pages.close();

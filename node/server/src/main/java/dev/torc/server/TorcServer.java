@@ -10,6 +10,7 @@ import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.search.StoredIndexes;
+import dev.torc.commands.feature.server.PrefixesCommand;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
@@ -624,6 +625,7 @@ public final class TorcServer implements AutoCloseable {
             transport.close();
             persistence.close();
             StoredIndexes.of(state).close();
+            PrefixesCommand.stop(state);
             compression.close();
             SsdThreads values = ssd;
             if (values != null) {

@@ -50,9 +50,11 @@ public final class PrefixReport {
 
     private final Map<String, Answer> answers = new LinkedHashMap<>();
     private final List<Missing> missing = new ArrayList<>();
+    private boolean isFromProxy;
 
     /**
-     * Asks one node after the other, on the calling thread. A proxy counts as a primary, and adds its own replicas.
+     * Asks one node after the other, on the calling thread. A proxy counts as a primary, and includes the replicas
+     * itself.
      *
      * @throws InterruptedIOException if the thread is interrupted. Other failures make a node {@link #missing}
      */
@@ -60,7 +62,10 @@ public final class PrefixReport {
         PrefixReport report = new PrefixReport();
         for (Node node :
                 Stream.concat(primaries.stream(), replicas.stream()).distinct().toList()) {
-            report.ask(node, !primaries.contains(node), nodes);
+            boolean isReplica = !primaries.contains(node);
+            if (!isReplica || !report.isFromProxy) {
+                report.ask(node, isReplica, nodes);
+            }
         }
         return report;
     }
@@ -78,12 +83,11 @@ public final class PrefixReport {
         }
     }
 
-    /** Returns the command whose reply {@link #add} takes. */
-    public static List<String> command(boolean isReplica) {
+    private static List<String> command(boolean isReplica) {
         return isReplica ? List.of("TORC", "PREFIXES", "UNMERGED", "READS") : List.of("TORC", "PREFIXES", "UNMERGED");
     }
 
-    /** Adds a node's reply. An error or a malformed reply makes the node {@link #missing}. */
+    /** Adds a node's reply to TORC PREFIXES UNMERGED. An error or a malformed reply makes the node {@link #missing}. */
     public void add(String address, RespValue reply) {
         try {
             PrefixTotals totals = new PrefixTotals();
@@ -95,6 +99,7 @@ public final class PrefixReport {
                     .items(node -> new Missing(
                             field(node, "node").text(), field(node, "reason").text()));
             missing.addAll(behindProxy);
+            isFromProxy |= reply.get("nodes") != null;
             answers.put(
                     address,
                     new Answer(
@@ -122,7 +127,7 @@ public final class PrefixReport {
         throw new IOException("its reply to TORC PREFIXES lacks '" + name + "'");
     }
 
-    private void addFailure(String address, IOException failure) {
+    public void addFailure(String address, IOException failure) {
         String reason = failure instanceof RefusedException refusal
                 ? refusal.error()
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString());

@@ -45,9 +45,11 @@ final class Metrics {
     private static final double[] QUANTILES = {0.5, 0.9, 0.99, 0.999};
 
     private final ServerState server;
+    private final PrefixMetrics prefixes;
 
     Metrics(ServerState server) {
         this.server = server;
+        this.prefixes = new PrefixMetrics(server);
     }
 
     /** Returns all metrics in Prometheus' text format. */
@@ -79,6 +81,7 @@ final class Metrics {
         memory(out);
         eviction(nowMs, out);
         CurveMetrics.write(server.keyspace().curve().curve(), out);
+        prefixes.write(out);
         replication(out);
         regions(nowMs, out);
         objectives(nowMs, out);

@@ -61,6 +61,32 @@ class AdminServerTest {
     }
 
     @Test
+    void prefixLabelsAreBoundedAndOmitIdentifiers() throws Exception {
+        try (TestClient client = server.connect()) {
+            for (int i = 0; i < 60; i++) {
+                client.ask("GET app" + (char) ('a' + i / 10) + (char) ('a' + i % 10) + ":page:1");
+            }
+            client.ask("SET user:alice:cart x");
+            for (int i = 0; i < 10; i++) {
+                client.ask("MGET user:alice:cart user:bob:cart");
+            }
+        }
+
+        String text = get("/metrics").body();
+
+        assertThat(text)
+                .contains("torc_prefix_hits_total{db=\"db0\",prefix=\"user:*\"} 10\n")
+                .contains("torc_prefix_keys{db=\"db0\",prefix=\"user:*\"} 1\n")
+                .doesNotContain("alice");
+        List<PrometheusText.Sample> misses = Objects.requireNonNull(
+                        PrometheusText.parse(text).get("torc_prefix_misses_total"))
+                .samples();
+        assertThat(misses).hasSize(PrefixMetrics.MAX_LABELS + 1);
+        assertThat(misses.stream().mapToDouble(PrometheusText.Sample::value).sum())
+                .isEqualTo(70);
+    }
+
+    @Test
     void metricsAreStrictPrometheusTextUnderRedisExportersNames() throws Exception {
         HttpResponse<String> response = get("/metrics");
         assertThat(response.statusCode()).isEqualTo(200);

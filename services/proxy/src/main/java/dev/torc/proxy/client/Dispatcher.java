@@ -287,6 +287,7 @@ final class Dispatcher {
             case ALL ->
                 spec.isAllowBusy() ? splitter.control(client, spec, words) : splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
+            case PREFIXES -> splitter.sumPrefixes(client, words);
             case SEARCH -> search(client, spec);
             case SCAN -> scans.send(client, words);
             case SUBSCRIBE, USERS, REFUSED -> {

@@ -19,6 +19,8 @@ enum Route {
     ALL,
     /** Sent to the node of every shard that answers reads, on connections of its own if it waits. */
     READERS,
+    /** TORC PREFIXES: sent to every primary and replica, on connections of its own. */
+    PREFIXES,
     /** Sent to any node. */
     ANY,
     /** Sent to any node, unless it asks for settings that clients must not see. */
@@ -94,6 +96,9 @@ enum Route {
         }
         if (container != null && container.name().equals("shield")) {
             return spec.tips().contains(ALL_NODES) ? ALL : ANY;
+        }
+        if (name.equals("torc|prefixes")) {
+            return PREFIXES;
         }
         if (name.startsWith("ft.")) {
             return SEARCH;

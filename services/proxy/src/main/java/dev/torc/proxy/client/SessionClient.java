@@ -189,6 +189,7 @@ final class SessionClient extends Client implements SessionCarrier {
         return switch (name) {
             case "client|pause", "client|unpause" -> state().login().isApplication();
             case "wait", "waitaof" -> writes().predatesSession();
+            case "torc|prefixes" -> true; // the primary does not know the reads at its replicas
             case "role" -> loop().proxy().masterOf(connection()) != null;
             case "info" ->
                 loop().proxy().masterOf(connection()) != null

@@ -7,13 +7,18 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.merge.Merges;
+import dev.torc.proxy.merge.PrefixesMerge;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends commands in parts to several nodes. */
@@ -165,6 +170,42 @@ final class Splitter {
             request.merge = merge;
             dispatcher.send(client, request, command.get());
         }
+        client.waitForAll();
+        return true;
+    }
+
+    /** Sends TORC PREFIXES to every node once. A node that fails is reported as missing instead of being retried. */
+    boolean sumPrefixes(Client client, CommandWords words) {
+        if (client.mustWaitForAll()) {
+            return false;
+        }
+        Map<NodeAddress, Shard> nodes = new LinkedHashMap<>();
+        loop.placement().shards().forEach(shard -> nodes.putIfAbsent(shard.primary(), shard));
+        loop.placement().shards().forEach(shard -> shard.replicas().forEach(node -> nodes.putIfAbsent(node, shard)));
+        if (nodes.isEmpty()) {
+            return client.refuse(Errors.CLUSTER_DOWN);
+        }
+        Merge merge = new PrefixesMerge(
+                        nodes.keySet().stream().map(NodeAddress::toString).toList(),
+                        IntStream.range(2, words.count()).anyMatch(i -> words.is(i, "unmerged")),
+                        client.state().resp3)
+                .begin(pool);
+        nodes.forEach((node, shard) -> {
+            ClientRequest request = new ClientRequest(client.queue());
+            request.group = shard.group();
+            request.redirect = node;
+            request.readOnly = true;
+            request.needsPrimary = true; // no other replica may answer in its place
+            request.once = true;
+            request.alone = true;
+            request.isControl = true;
+            request.merge = merge;
+            boolean isReplica = !node.equals(shard.primary());
+            encoder.command(words.count() + (isReplica ? 2 : 1))
+                    .words(words, 0, words.count())
+                    .word("UNMERGED");
+            dispatcher.send(client, request, isReplica ? encoder.word("READS") : encoder);
+        });
         client.waitForAll();
         return true;
     }

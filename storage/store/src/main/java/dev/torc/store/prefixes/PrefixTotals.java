@@ -50,7 +50,7 @@ public final class PrefixTotals {
             return this;
         }
 
-        private void add(Sums other, double factor) {
+        public void add(Sums other, double factor) {
             for (int i = 0; i < values.length; i++) {
                 values[i] += factor * other.values[i];
             }

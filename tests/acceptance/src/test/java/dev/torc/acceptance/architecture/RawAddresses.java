@@ -23,6 +23,7 @@ final class RawAddresses {
             # The store.
             memory values values.json values.opaque values.stream store store.compression store.eviction store.hashing tier
             store.ssd.SsdReader store.ssd.OffloadedStringReader store.tags.TagTable store.tags.TagReach
+            store.prefixes.NameParts
             # Search indexes, which lie beside the store.
             search.document search.index search.terms search.vector
             # A request's way from the socket to its handler and back, in a server and in the proxy.
