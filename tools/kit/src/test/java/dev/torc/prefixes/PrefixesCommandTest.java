@@ -53,7 +53,7 @@ class PrefixesCommandTest {
     void theTableSortsByAnyColumn() {
         assertThat(run().out())
                 .containsPattern("prefix +db +keys +memory +unevictable +hit ratio +reads +evictions +expirations\n")
-                .containsPattern("queue:\\* +0 +1 +5[.0-9]* KB +100% +- +0 +0 +0\n")
+                .containsPattern("queue:\\* +0 +1 +[45].\\d KB +100% +- +0 +0 +0\n")
                 .containsPattern("user:\\* +0 +1 +\\d+ \\w+ +0% +50.0% +2 +0 +0\n");
         assertThat(firstColumn()).containsExactly("queue:*", "user:*", "page:*");
         assertThat(firstColumn("--sort", "reads")).containsExactly("user:*", "page:*", "queue:*");

@@ -5,9 +5,12 @@ import dev.torc.acceptance.sharing.probe.Probe;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.execution.CommandGroups;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.peers.FreePort;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
+import dev.torc.store.prefixes.Figure;
+import dev.torc.store.prefixes.PrefixCounters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +70,9 @@ final class SharingPlayer extends Probe {
 
     private static final int WARM_UP_ROUNDS = 400;
 
+    /** The events per sample at about half a million per second. */
+    private static final int BUSY_SAMPLE_INTERVAL = 256;
+
     /**
      * The servers' time of day. An event loop adds up to 50 ms to it and then falls back, which must never cross into
      * another second. So it is a multiple of both 1,000 and 1,024, which some samplers take for a second.
@@ -122,7 +128,7 @@ final class SharingPlayer extends Probe {
         warmUp("GET shielded@ & SET shielded@ $value & GET shielded@");
         record("journal, replica, tracking, shield", COMMANDS, ROUNDS, odd);
 
-        even.play("CONFIG SET maxmemory-policy allkeys-lru maxmemory " + even.info("used_memory"));
+        even.play("CONFIG SET compression no maxmemory-policy allkeys-lru maxmemory " + even.info("used_memory"));
         even.fill(KEYS / 10);
         long evicted = even.info("evicted_keys");
         record("journal, replica, tracking, shield, full cache", COMMANDS, ROUNDS, odd);
@@ -146,10 +152,24 @@ final class SharingPlayer extends Probe {
     }
 
     /** @param oddKeys whose keys the second connection uses */
+    /** A probed server is so slow that it would count every event by prefix. This gives it a busy server's sample. */
+    private void thinPrefixSample() {
+        PrefixCounters counters = server.state().keyspace().prefixes();
+        try (NativeBuffer key = NativeBuffer.copyOf("k")) {
+            for (Figure figure : Figure.COUNTERS) {
+                // The serial number 0 is in every sample.
+                for (int weight; (weight = counters.weight(figure, 0)) < BUSY_SAMPLE_INTERVAL; ) {
+                    counters.add(figure, 0, key.address(), 1, weight);
+                }
+            }
+        }
+    }
+
     private void record(String setting, List<String> commands, int rounds, Side oddKeys) throws IOException {
         Conflicts conflicts = new Conflicts(setting, commands);
         Probe.listen(this);
         for (int round = 0; round < rounds; round++) {
+            thinPrefixSample();
             String evenTag = even.nextHashTag();
             String oddTag = oddKeys == even ? evenTag : odd.nextHashTag();
             for (int i = 0; i < commands.size(); i++) {

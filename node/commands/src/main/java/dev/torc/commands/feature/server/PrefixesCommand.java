@@ -21,11 +21,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** TORC PREFIXES [READS] [UNMERGED]. The census runs on a thread of its own, so it delays no event loop. */
 public final class PrefixesCommand {
-    private static final StateKey<ServerState, TaskPool> POOL =
-            new StateKey<>(server -> server.process().newPool("torc-prefixes", 1, false));
+    private static final StateKey<ServerState, Worker> WORKER = new StateKey<>(_ -> new Worker());
+
+    /** The thread of the censuses. Most servers never need it. */
+    private static final class Worker {
+        private @Nullable TaskPool pool;
+
+        synchronized void submit(ServerState server, Runnable task) {
+            if (pool == null) {
+                pool = server.process().newPool("torc-prefixes", 1, false);
+            }
+            pool.after(0, task);
+        }
+
+        synchronized void stop() {
+            if (pool != null) {
+                pool.stop();
+            }
+        }
+    }
 
     private final ServerState server;
     private final User user;
@@ -45,7 +63,7 @@ public final class PrefixesCommand {
 
     /** Waits for a running census. Call it before the keyspace is freed. */
     public static void stop(ServerState server) {
-        server.states().get(POOL).stop();
+        server.states().get(WORKER).stop();
     }
 
     static void run(Call call) {
@@ -65,7 +83,7 @@ public final class PrefixesCommand {
     private void start(Wait<Optional<List<Map.Entry<Prefix, Sums>>>> late) {
         AtomicBoolean isWanted = new AtomicBoolean(true);
         late.onCancel(() -> isWanted.set(false));
-        server.states().get(POOL).after(0, () -> {
+        server.states().get(WORKER).submit(server, () -> {
             List<Map.Entry<Prefix, Sums>> rows = null;
             try {
                 rows = isWanted.get() ? rows() : null;
