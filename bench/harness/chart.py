@@ -13,14 +13,13 @@ class Panel(NamedTuple):
     unit: str
     command: str
     row: str
-    upper_bound: str = ""  # the name of a bar whose figure is only an upper bound
 
 
 CPU = "µs per request; lower is better"
 PANELS = [
     Panel("Capacity", "real records in 200 MB", "bench/compression --parts full", "values held"),
-    Panel("Hit ratio", "real records in 200 MB", "bench/compression --parts full", "hit ratio", "Torc, compressed"),
-    Panel("CPU, real records", CPU, "bench/compression --parts full", "CPU µs per request at"),
+    Panel("Database loads", "per 100 reads; lower is better", "bench/compression --parts full", "database loads"),
+    Panel("CPU, real records", CPU, "bench/compression --parts full", "CPU µs per read with its fills, single"),
     Panel("CPU, one server with TLS", CPU, "bench/production", "TLS"),
     Panel("CPU, three machines", CPU, "bench/production --up", "CPU µs per single request, to the"),
     Panel("CPU, three machines, pipelined", CPU, "bench/production --up", "CPU µs per request in pipelines of 16, to"),
@@ -44,19 +43,17 @@ def results(page: str, panel: Panel) -> list[tuple[str, str]]:
 
 def draw_panel(panel: Panel, bars: list[tuple[str, str]]) -> list[str]:
     values = [float(re.sub("[,%]", "", text)) for _, text in bars]
-    note = "; ≤ is an upper bound" if panel.upper_bound else ""
     shapes = [
         f'<text y="12" font-size="14" font-weight="600">{panel.title}</text>',
-        f'<text y="29" fill="#59636e">{panel.unit}{note}</text>',
+        f'<text y="29" fill="#59636e">{panel.unit}</text>',
     ]
     for number, ((name, text), value) in enumerate(zip(bars, values)):
         y, length = 42 + 22 * number, round(BAR_WIDTH * value / max(values))
         color = "#0b6bcb" if name.lower().startswith("torc") else "#9aa4af"
-        mark = "≤ " if name == panel.upper_bound else ""
         shapes += [
             f'<text y="{y + 12}">{name}</text>',
             f'<rect x="{LABEL_WIDTH}" y="{y}" width="{length}" height="16" fill="{color}"/>',
-            f'<text x="{LABEL_WIDTH + length + 5}" y="{y + 12}">{mark}{text}</text>',
+            f'<text x="{LABEL_WIDTH + length + 5}" y="{y + 12}">{text}</text>',
         ]
     return shapes
 

@@ -74,6 +74,8 @@ class Deployment:
     def __init__(self, stack: ExitStack, kind: Kind, setup: Setup, core: str, certificate: Certificate) -> None:
         self.kind = kind
         shared = FULL_CACHE | ({"appendonly": "yes", "auto-aof-rewrite-percentage": 0} if setup.replicated else {})
+        if kind.name == "torc":
+            shared["compression"] = "auto"
         if setup.clustered and kind.is_torc:
             shared["cluster-managers"] = _start_manager(stack, kind, core)
         self.settings = {}

@@ -3,6 +3,8 @@
 - debian: the package index that apt has downloaded (the Debian project).
 - mdn: browser compatibility data (Mozilla contributors, CC0), from npm.
 - vega: earthquakes (USGS), wildlife strikes (FAA) and films, as the Vega project collects them, from npm.
+- wordnet: the synsets of WordNet (Princeton University), from Debian's wordnet-base. It is not a default source, so that
+  it can check settings that were chosen on the others.
 """
 
 import csv
@@ -14,6 +16,7 @@ import random
 import subprocess
 import tarfile
 from collections.abc import Iterator
+from pathlib import Path
 
 from .server import ROOT
 
@@ -58,13 +61,30 @@ def _vega() -> Iterator[dict]:
     yield from csv.DictReader(io.StringIO(read("birdstrikes.csv")))
 
 
+def _wordnet() -> Iterator[dict]:
+    """Each synset comes with its direct relatives, as an API would return it."""
+    synsets = {}
+    for part in ("noun", "verb", "adj", "adv"):
+        for line in Path(f"/usr/share/wordnet/data.{part}").read_text().splitlines():
+            if not line.startswith(" "):
+                head, _, gloss = line.partition(" | ")
+                offset, _, kind, count, *rest = head.split()
+                end = 2 * int(count, 16)
+                links = rest[end + 1 : end + 1 + 4 * int(rest[end])]
+                synset = {"id": offset + kind, "words": rest[:end:2], "definition": gloss.strip()}
+                synsets[offset + kind] = synset, [links[i + 1] + links[i + 2] for i in range(0, len(links), 4)]
+    for synset, links in synsets.values():
+        yield synset | {"related": [synsets[link][0] for link in links[:10] if link in synsets]}
+
+
 def _markup(value: object) -> str:
     if not isinstance(value, dict):
         return html.escape(str(value))
     return "<dl>" + "".join(f"<dt>{name}</dt><dd>{_markup(each)}</dd>" for name, each in value.items()) + "</dl>"
 
 
-SOURCES = {"debian": _debian, "mdn": _mdn, "vega": _vega}
+SOURCES = {"debian": _debian, "mdn": _mdn, "vega": _vega, "wordnet": _wordnet}
+DEFAULT_SOURCES = ["debian", "mdn", "vega"]
 FORMATS = {
     "json": lambda record: json.dumps(record, separators=(",", ":")).encode(),
     "pickle": pickle.dumps,

@@ -80,7 +80,8 @@ def _installed(folder, program):
 # No limit, as redis-server has it by default; Torc would take one from the machine, and evict.
 QUIET = {"save": "", "appendonly": "no", "maxmemory": "0"}
 KINDS = {
-    "torc": Kind("torc", "./torc server", QUIET | {"event-loops": "1"}),
+    # Most scripts store one repeated byte, which would compress to nothing. Those with realistic values set "auto".
+    "torc": Kind("torc", "./torc server", QUIET | {"event-loops": "1", "compression": "no"}),
     "redis": Kind("redis", _installed("newer-redis", "redis-server"), QUIET),
     "valkey": Kind("valkey", _installed("valkey", "valkey-server"), QUIET),
     "memcached": Kind("memcached", "memcached", {}),

@@ -115,7 +115,7 @@ final class SettingProblems {
                     POLICY,
                     "memory is full or nearly so. Writes that do not fit get OOM, because " + POLICY
                             + " is noeviction.",
-                    "Delete keys, turn on compression, or give every node more memory."));
+                    "Delete keys, or give every node more memory."));
         } else if (!primary.info().text("eviction_warning").isEmpty()) {
             checkEviction(shard, primary.node(), primary.info());
         }

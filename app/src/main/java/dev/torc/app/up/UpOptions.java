@@ -98,7 +98,7 @@ final class UpOptions {
     @Option(
             names = "--node",
             paramLabel = "SETTING",
-            description = "a redis.conf line for the node, such as 'compression yes'; repeatable")
+            description = "a redis.conf line for the node, such as 'timeout 300'; repeatable")
     List<String> nodeSettings = List.of();
 
     @Option(

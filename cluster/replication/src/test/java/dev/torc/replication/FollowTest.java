@@ -465,7 +465,8 @@ class FollowTest {
     void aFullCacheDoesNotStallAcknowledgements() throws IOException {
         Node primary = node();
         replicaOf(primary);
-        assertThat(primary.ask("config set maxmemory 4mb maxmemory-policy allkeys-lru min-replicas-to-ack 1"))
+        assertThat(primary.ask(
+                        "config set maxmemory 4mb maxmemory-policy allkeys-lru compression no min-replicas-to-ack 1"))
                 .isEqualTo("+OK");
 
         for (int i = 0; i < 100; i++) {

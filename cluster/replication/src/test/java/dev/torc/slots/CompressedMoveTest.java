@@ -9,8 +9,9 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompressedMoveTest {
     private static final int KEYS = 4_000;
@@ -20,12 +21,14 @@ class CompressedMoveTest {
         return CachedRecords.json(number % 3, number).replace('"', '|');
     }
 
-    @Test
-    void aShardWithCompressionOffReceivesThreeTimesItsMemory(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "no"})
+    void aShardReceivesThreeTimesItsMemory(String compression, @TempDir Path directory) throws IOException {
         try (TwoShards shards = new TwoShards(directory, "maxmemory " + MEMORY_BYTES, "maxmemory-policy allkeys-lru");
                 TestClient source = shards.connect(0);
                 TestClient target = shards.connect(1)) {
-            source.ask("config set compression yes maxmemory-policy noeviction");
+            source.ask("config set maxmemory-policy noeviction");
+            target.ask("config set compression " + compression);
             for (int i = 0; i < KEYS; i++) {
                 assertThat(source.ask((i % 2 == 0 ? "setnx key:" + i : "hset key:" + i + " data") + " " + value(i)))
                         .isEqualTo(":1");

@@ -14,6 +14,7 @@ import dev.torc.settings.Settings;
 import dev.torc.settings.ShardLimit;
 import dev.torc.storage.DirectoryInUseException;
 import dev.torc.storage.Storage;
+import dev.torc.store.Compression;
 import dev.torc.store.KeyspaceMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -255,6 +258,12 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
                 || !all.memory.isLimitDerived()
                 || !memory.evictionPolicy().evicts()) {
             return;
+        }
+        while (!ShardLimit.fits(memory.usedBytesNow(), memory.maxmemory())
+                && server.keyspace().compression() instanceof Compression compression
+                && compression.hasBacklog()) {
+            compression.hurry();
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(1));
         }
         long usedBytes = memory.usedBytesNow();
         if (!ShardLimit.fits(usedBytes, memory.maxmemory())

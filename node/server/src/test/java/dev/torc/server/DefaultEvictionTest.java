@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,12 +28,16 @@ class DefaultEvictionTest {
     private static final int LIMIT = 2 << 20;
     private static final int KEPT = 100;
     private static final int BATCH = 100;
+
+    // Runs of these letters stand for incompressible text, see withNoise.
     private static final String SMALL = "s".repeat(200);
     private static final String LARGE = "l".repeat(2_000);
 
     private final int memcachedPort = FreePort.find();
     private TorcServer server;
     private RespConnection client;
+
+    private int values;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
@@ -64,12 +70,18 @@ class DefaultEvictionTest {
             List<List<String>> batch = new ArrayList<>();
             for (int i = first; i < Math.min(to, first + BATCH); i++) {
                 for (String command : commands.replace("#", Integer.toString(i)).split("; ", -1)) {
-                    batch.add(List.of(command.split(" ", -1)));
+                    batch.add(Stream.of(command.split(" ", -1))
+                            .map(this::withNoise)
+                            .toList());
                 }
             }
             client.callAll(batch).stream().filter(RespReply::isError).forEach(error -> errors.add(error.text()));
         }
         return errors;
+    }
+
+    private String withNoise(String word) {
+        return word.startsWith(SMALL) || word.startsWith(LARGE) ? CachedRecords.noise(word.length(), ++values) : word;
     }
 
     private void write(int count, String commands) {

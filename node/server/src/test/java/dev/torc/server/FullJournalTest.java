@@ -14,7 +14,7 @@ class FullJournalTest {
     @ParameterizedTest
     @CsvSource({"allkeys-lru, +OK", "noeviction, -OOM"})
     void aWriteWaitsUntilTheEvictionPolicyCanDecide(String policy, String reply) throws IOException {
-        try (RunningServer server = new RunningServer("maxmemory-policy " + policy);
+        try (RunningServer server = new RunningServer("maxmemory-policy " + policy, "compression no");
                 TestClient writer = server.connect();
                 TestClient reader = server.connect()) {
             ServerState state = server.server().state();

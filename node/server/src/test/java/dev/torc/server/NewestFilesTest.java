@@ -201,10 +201,11 @@ class NewestFilesTest extends PersistenceFixture {
         derivedLimitBytes = 4 * MB;
 
         for (String next : List.of(lines, DEFAULTS)) {
-            assertThatThrownBy(() -> run(next))
+            assertThatThrownBy(() -> run(next + "\ncompression no"))
                     .hasMessageMatching("the stored data needs 1[2-4] MB, but there is room for only 4 MB.*");
         }
         assertThat(run(lines + "\nmaxmemory 15mb", "dbsize")).isEqualTo(":12000");
+        assertThat(run(lines, "dbsize")).as("compressed").isEqualTo(":12000");
     }
 
     @Test
@@ -212,7 +213,7 @@ class NewestFilesTest extends PersistenceFixture {
         run(NO_JOURNAL, "debug populate 60000 key 200", "save");
         derivedLimitBytes = 4 * MB;
 
-        assertThatThrownBy(() -> run(ssd())).hasMessageStartingWith("the stored data needs");
+        assertThatThrownBy(() -> run(ssd() + "\ncompression no")).hasMessageStartingWith("the stored data needs");
     }
 
     private String ssd() throws IOException {
@@ -231,19 +232,19 @@ class NewestFilesTest extends PersistenceFixture {
     @ParameterizedTest
     @ValueSource(strings = {DEFAULTS, NO_JOURNAL})
     void aFullCacheRestartsOnItsOwnData(String lines) throws IOException {
-        fillAndRestart(lines);
+        fillAndRestart(lines + "\ncompression no");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {DEFAULTS, NO_JOURNAL})
     void aFullCacheRestartsWithItsSsd(String lines) throws IOException {
-        fillAndRestart(lines + "\n" + ssd());
+        fillAndRestart(lines + "\ncompression no\n" + ssd());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {DEFAULTS, NO_JOURNAL})
     void aFullCacheRestartsWithCompression(String lines) throws IOException {
-        fillAndRestart(lines + "\ncompression yes");
+        fillAndRestart(lines);
     }
 
     private void fillAndRestart(String lines) throws IOException {

@@ -509,6 +509,7 @@ class ReceiverTest {
                         "maxmemory 8mb",
                         "maxmemory-policy allkeys-lru",
                         "ssd-dir " + files,
+                        "compression no",
                         "ssd-size 256mb");
                 ConnectedNodes nodes = new ConnectedNodes(small.home(), 0)) {
             List<Object> merge = new ArrayList<>(List.of("REGION", "MERGE"));

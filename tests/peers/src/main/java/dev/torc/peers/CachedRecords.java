@@ -1,5 +1,6 @@
 package dev.torc.peers;
 
+import java.util.Base64;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
 
@@ -20,6 +21,13 @@ public final class CachedRecords {
             record.add('"' + word(names) + "_" + word(names) + "\":" + values.nextInt(100_000));
         }
         return record.toString();
+    }
+
+    /** Returns text that does not compress, and differs for each number, to fill a cache with default settings. */
+    public static String noise(int length, int number) {
+        byte[] bytes = new byte[length];
+        new SplittableRandom(number).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes).substring(0, length);
     }
 
     private static String word(SplittableRandom random) {

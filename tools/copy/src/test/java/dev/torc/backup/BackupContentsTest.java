@@ -11,6 +11,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.objects.FolderStore;
 import dev.torc.objects.ObjectStore;
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
@@ -366,7 +367,7 @@ class BackupContentsTest {
     @Test
     void keysThatTheTargetEvictsAreCounted() throws IOException {
         for (int i = 0; i < 100; i++) {
-            ask(source, "SETRANGE", "key" + i, "200000", "x");
+            ask(source, "SET", "key" + i, CachedRecords.noise(200_000, i));
         }
         backUp();
         run(target, "CONFIG SET maxmemory 10mb maxmemory-policy allkeys-lru");

@@ -32,6 +32,6 @@ class TargetCompressionTest {
 
     @Test
     void nodesThatRefuseTheProxysUserAreReported() throws IOException {
-        assertThat(prepareThroughProxy("-NOPERM\r\n")).contains("compression yes", "NOPERM");
+        assertThat(prepareThroughProxy("-NOPERM\r\n")).contains("compression auto", "NOPERM");
     }
 }

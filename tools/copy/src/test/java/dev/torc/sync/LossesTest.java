@@ -278,7 +278,7 @@ class LossesTest {
         RedisServer source = lab.start("redis7", "--enable-debug-command", "yes");
         source.command("DEBUG", "POPULATE", "400", "key", "10000");
         int target = lab.port("torc");
-        ask(target, "CONFIG", "SET", "maxmemory", "2mb", "maxmemory-policy", "allkeys-lru");
+        ask(target, "CONFIG", "SET", "maxmemory", "2mb", "maxmemory-policy", "allkeys-lru", "compression", "no");
         assertThat(run(source.port(), target, "--once")).startsWith("1 ").contains("--accept-loss evicted");
     }
 

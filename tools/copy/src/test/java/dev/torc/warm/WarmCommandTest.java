@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.Large;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -92,7 +93,7 @@ class WarmCommandTest {
         Node from = servers.start();
         Node to = servers.start();
         for (int i = 0; i < 100; i++) {
-            ask(from, "SETRANGE", "key" + i, "200000", "x");
+            ask(from, "SET", "key" + i, CachedRecords.noise(200_000, i));
         }
         ask(to, "CONFIG", "SET", "maxmemory", "10mb", "maxmemory-policy", "allkeys-lru");
 

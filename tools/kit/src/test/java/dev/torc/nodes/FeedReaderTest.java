@@ -161,6 +161,7 @@ class FeedReaderTest {
                 "maxmemory 8mb",
                 "maxmemory-policy allkeys-lru",
                 "ssd-dir " + Files.createDirectories(directory.resolve("ssd")),
+                "compression no",
                 "ssd-size 256mb");
         String value = "v".repeat(20_000);
         for (int i = 0; i < 600; i++) {

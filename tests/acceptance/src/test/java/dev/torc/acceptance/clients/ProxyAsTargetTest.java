@@ -10,6 +10,7 @@ import dev.torc.copy.Losses;
 import dev.torc.copy.TargetMonitor;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.proxy.ProxyServer;
@@ -50,7 +51,7 @@ class ProxyAsTargetTest {
             await().until(() -> nodes.follows(2));
             TargetMonitor watch = new TargetMonitor(target);
             for (int i = 0; i < keys; i++) {
-                writer.expect("SET", "key" + i, "x".repeat(50_000));
+                writer.expect("SET", "key" + i, CachedRecords.noise(50_000, i));
             }
             await().untilAsserted(() -> {
                 Losses losses = new Losses();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.TestedTorc;
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.server.RunningServer;
@@ -24,12 +25,14 @@ import redis.clients.jedis.params.SetParams;
 class SparedKeysTest {
     private static final int KEPT = 300;
     private static final int CACHED = 60_000;
-    private static final String VALUE = "x".repeat(200);
 
     private static void fill(Jedis jedis, String prefix, int keys) {
         try (Pipeline pipeline = jedis.pipelined()) {
             for (int i = 0; i < keys; i++) {
-                pipeline.set(prefix + i, VALUE, SetParams.setParams().ex(1_000));
+                pipeline.set(
+                        prefix + i,
+                        CachedRecords.noise(200, i),
+                        SetParams.setParams().ex(1_000));
             }
         }
     }
@@ -62,7 +65,10 @@ class SparedKeysTest {
             jedis.configSet("maxmemory-spared-keys", "*");
             assertThatThrownBy(() -> {
                         for (int i = 0; i < CACHED; i++) {
-                            jedis.set("more:" + i, VALUE, SetParams.setParams().ex(1_000));
+                            jedis.set(
+                                    "more:" + i,
+                                    CachedRecords.noise(200, i),
+                                    SetParams.setParams().ex(1_000));
                         }
                     })
                     .isInstanceOf(JedisDataException.class)

@@ -12,16 +12,22 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.savings.CompressionCommand;
 import dev.torc.server.RunningServer;
+import dev.torc.store.compression.Dictionaries;
+import dev.torc.store.compression.Dictionary;
 import dev.torc.sync.SyncCommand;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.DeflaterInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +46,6 @@ class CompressedServerTest {
     private RunningServer start(String name, String... lines) throws IOException {
         return TestedTorc.inThisJvm(
                 Files.createDirectories(home.resolve(name)),
-                "compression yes",
                 "maxmemory " + TripleData.MEMORY_BYTES,
                 "maxmemory-policy allkeys-lru",
                 "save \"\"",
@@ -79,7 +84,14 @@ class CompressedServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"yes, PING, yes", "yes, BGREWRITEAOF, yes", "no, SAVE, yes", "yes, BGREWRITEAOF, no", "no, SAVE, no"})
+    @CsvSource({
+        "yes, PING, auto",
+        "yes, BGREWRITEAOF, auto",
+        "no, SAVE, auto",
+        "yes, BGREWRITEAOF, yes",
+        "yes, BGREWRITEAOF, no",
+        "no, SAVE, no"
+    })
     void aRestartLosesNothing(String appendOnly, String lastCommand, String compressionAfterwards) throws IOException {
         try (RunningServer server = filled("appendonly " + appendOnly)) {
             server.client().expect("CONFIG", "SET", "compression", compressionAfterwards);
@@ -94,7 +106,7 @@ class CompressedServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yes", "no"})
+    @ValueSource(strings = {"auto", "yes", "no"})
     void aFullSyncAndAFailoverLoseNothing(String compression) throws IOException {
         try (RunningServer primary = filled();
                 RunningServer replica =
@@ -121,6 +133,64 @@ class CompressedServerTest {
         }
         try (RunningServer restarted = start("source", "compression no", "appendonly yes")) {
             assertIntact(restarted);
+            assertThat(SsdValues.figure(restarted.client(), "compression_enabled"))
+                    .isZero();
+        }
+    }
+
+    @Test
+    void dataThatWasNeverCompressedReachesSmallerServersWhole() throws IOException {
+        String backups = home.resolve("backups").toString();
+        try (RunningServer source = filledWithoutCompression();
+                RunningServer replica = start("replica", "replicaof 127.0.0.1 " + source.port());
+                RunningServer restored = start("restored");
+                RunningServer synced = start("synced")) {
+            awaitFullSync(replica);
+            replica.client().expect("REPLICAOF", "NO", "ONE");
+            assertIntact(replica);
+            torc(0, new BackupCommand(), "--server", source.address(), "--to", backups);
+            torc(0, new RestoreCommand(), "--from", backups, "--server", restored.address());
+            assertIntact(restored);
+            torc(0, new SyncCommand(), "--from", source.address(), "--to", synced.address(), "--once");
+            assertIntact(synced);
+        }
+    }
+
+    @Test
+    void aDictionaryWithoutAnAgeLeavesMemoryAndDisk() throws IOException {
+        byte[] old;
+        try (RunningServer server = filled("appendonly yes", "auto-aof-rewrite-percentage 0")) {
+            old = dictionaries(server).current().bytes();
+            Dictionary.stamp(old, 0);
+            server.client().expect("BGREWRITEAOF");
+            SsdValues.await("the rewrite", () -> isOnDisk(old));
+        }
+        try (RunningServer server = start("source", "appendonly yes", "auto-aof-rewrite-percentage 0")) {
+            SsdValues.await("another rewrite", () -> !isOnDisk(old));
+            assertThat(dictionaries(server).trainingTimes()).isNotEmpty().doesNotContain(0L);
+            assertIntact(server);
+        }
+    }
+
+    private static Dictionaries dictionaries(RunningServer server) {
+        return Objects.requireNonNull(server.server().state().keyspace().compression())
+                .dictionaries();
+    }
+
+    /** Looks for a dictionary's header, which a block's compression leaves as it is. */
+    private boolean isOnDisk(byte[] dictionary) {
+        String header = new String(dictionary, 0, 8, StandardCharsets.ISO_8859_1);
+        try (Stream<Path> files = Files.list(home.resolve("source/appendonlydir"))) {
+            for (Path file : files.toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(header)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException _) {
+            return isOnDisk(dictionary); // a rewrite has just ended
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -135,8 +205,8 @@ class CompressedServerTest {
                             .memory()
                             .excessWarning()
                             .orElseThrow())
-                    .contains("evict keys", "compression yes");
-            replica.client().expect("CONFIG", "SET", "compression", "yes");
+                    .contains("evict keys", "compression auto");
+            replica.client().expect("CONFIG", "SET", "compression", "auto");
             replica.client().expect("REPLICAOF", "NO", "ONE");
             assertIntact(replica);
         }
@@ -153,7 +223,7 @@ class CompressedServerTest {
             torc(0, new RestoreCommand(), "--from", backups, "--server", target.address());
             assertIntact(target);
             assertThat(torc(1, new RestoreCommand(), "--from", backups, "--server", small.address()))
-                    .contains("evicted", "compression yes");
+                    .contains("evicted", "compression auto");
         }
     }
 

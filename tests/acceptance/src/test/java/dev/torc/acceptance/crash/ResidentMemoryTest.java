@@ -2,6 +2,7 @@ package dev.torc.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.Large;
 import dev.torc.peers.OnLinux;
 import dev.torc.peers.RespConnection;
@@ -31,7 +32,7 @@ class ResidentMemoryTest {
     Path directory;
 
     private final SplittableRandom random = new SplittableRandom(11);
-    private final byte[] content = new byte[MB];
+    private final byte[] content = CachedRecords.noise(32 * MB, 1).getBytes(StandardCharsets.US_ASCII);
 
     private enum Values {
         MEDIUM(5_000, 60_000),
@@ -76,7 +77,7 @@ class ResidentMemoryTest {
             String key = "%010d".formatted(random.nextInt(1_000_000));
             String head = "*3\r\n$3\r\nSET\r\n$10\r\n" + key + "\r\n$" + length + "\r\n";
             out.write(head.getBytes(StandardCharsets.US_ASCII));
-            out.write(content, 0, length);
+            out.write(content, random.nextInt(content.length - length), length);
             out.write('\r');
             out.write('\n');
             sent += length;

@@ -84,6 +84,7 @@ class SsdScriptsTest {
                     ssd-dir %s
                     ssd-size 64mb
                     ssd-min-value 1
+                    compression no
                     """.formatted(FreePort.find(), directory);
             settings.load(lines, pattern -> "", name -> true);
             server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());

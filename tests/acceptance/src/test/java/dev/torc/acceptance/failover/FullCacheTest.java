@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.Build;
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.clients.NpmFolder;
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -52,12 +53,12 @@ class FullCacheTest {
 
     /** Reads every entry several times, so that it is more popular than any job or lock. */
     private void overfillCache() throws IOException {
-        String value = "v".repeat(VALUE_BYTES);
         try (RespConnection cache = torc.connect()) {
             for (int first = 0; first < 10 * MEMORY_BYTES / VALUE_BYTES; first += BATCH) {
                 List<List<String>> commands = new ArrayList<>();
                 for (int i = first; i < first + BATCH; i++) {
                     String key = "page:" + i;
+                    String value = CachedRecords.noise(VALUE_BYTES, i);
                     commands.add(i % 2 == 0 ? List.of("SET", key, value) : List.of("SET", key, value, "EX", "3600"));
                     commands.add(List.of("TOUCH", key, key, key, key, key, key, key, key));
                 }

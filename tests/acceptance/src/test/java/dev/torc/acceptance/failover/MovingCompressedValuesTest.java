@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class MovingCompressedValuesTest {
     @Test
-    void aShardWithCompressionOffReceivesThreeTimesItsMemory(@TempDir Path home) throws IOException {
+    void aShardReceivesThreeTimesItsMemory(@TempDir Path home) throws IOException {
         try (GrowingCluster cluster = new GrowingCluster(
                         home,
                         1,
@@ -27,7 +27,6 @@ class MovingCompressedValuesTest {
                         "allkeys-lru");
                 RespConnection source = new RespConnection(TestCluster.HOST, cluster.port(0), 60_000);
                 RespConnection target = new RespConnection(TestCluster.HOST, cluster.port(1), 60_000)) {
-            source.expect("CONFIG", "SET", "compression", "yes");
             TripleData.fill(source);
             target.expect("CONFIG", "SET", "maxmemory", Integer.toString(TripleData.MEMORY_BYTES / 2));
             cluster.addShard();

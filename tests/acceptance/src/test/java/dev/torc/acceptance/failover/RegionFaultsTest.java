@@ -170,7 +170,7 @@ class RegionFaultsTest {
     private void valuesOnTheSsd() throws IOException {
         rule.note("values of us go to the SSD");
         rule.valuesMayGo();
-        configure("us", "maxmemory-policy allkeys-lru maxmemory 2mb");
+        configure("us", "compression no maxmemory-policy allkeys-lru maxmemory 2mb");
         String value = "f".repeat(20_000);
         IntStream.range(0, 300)
                 .forEach(i -> regions.call("us", "fill" + i, false, List.of(List.of("SET", "fill" + i, value))));

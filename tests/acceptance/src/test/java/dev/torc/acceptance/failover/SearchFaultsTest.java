@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.failover.SearchModel.Search;
 import dev.torc.coordination.CoordinationSettings;
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
@@ -192,7 +193,9 @@ class SearchFaultsTest {
         call(port, words("CONFIG SET maxmemory-policy allkeys-random maxmemory " + used));
         for (int i = 0; MODEL.size() > before - 10; i++) {
             for (int j = 0; j < 20; j++) {
-                call(proxy.port(), List.of("SET", "filler:" + i + ":" + j, "x".repeat(1_000), "EX", "600"));
+                call(
+                        proxy.port(),
+                        List.of("SET", "filler:" + i + ":" + j, CachedRecords.noise(1_000, 20 * i + j), "EX", "600"));
             }
             call(port, words("CONFIG SET maxmemory 100mb"));
             MODEL.forgetEvicted();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
 import dev.torc.app.process.Lifeline;
+import dev.torc.peers.CachedRecords;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.OnLinux;
@@ -83,12 +84,12 @@ class UpGreedyClientsTest {
     }
 
     private void fill() throws IOException {
-        String value = "v".repeat(16 << 10);
         try (RespConnection client = connect(ports.getFirst())) {
             for (int batch = 0; batch < 450; batch++) {
                 String prefix = "cache:" + batch + ":";
                 client.callAll(IntStream.range(0, 64)
-                        .mapToObj(i -> List.of("SET", prefix + i, value))
+                        .mapToObj(
+                                i -> List.of("SET", prefix + i, CachedRecords.noise(16 << 10, (prefix + i).hashCode())))
                         .toList());
             }
             assertThat(client.call("INFO", "stats").text()).doesNotContain("evicted_keys:0");

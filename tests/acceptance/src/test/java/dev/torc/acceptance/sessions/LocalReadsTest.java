@@ -313,6 +313,7 @@ class LocalReadsTest {
                 "local-reads yes",
                 "ssd-dir " + SessionCluster.NODE_DIRECTORY,
                 "ssd-size 64mb",
+                "compression no",
                 "maxmemory 8mb",
                 "maxmemory-policy allkeys-lru")) {
             RespConnection client = connect(own.replica().port());

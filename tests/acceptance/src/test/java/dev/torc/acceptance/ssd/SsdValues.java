@@ -35,6 +35,8 @@ public final class SsdValues {
                 Integer.toString(MEMORY_BYTES),
                 "--maxmemory-policy",
                 "volatile-cache",
+                "--compression",
+                "no", // or the values would fit in memory
                 "--ssd-dir",
                 directory,
                 "--ssd-size",
