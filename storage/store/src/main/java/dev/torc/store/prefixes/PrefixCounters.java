@@ -22,7 +22,7 @@ public final class PrefixCounters {
     private static final int SAMPLES_PER_HALVING = 16_384;
     private static final int MAX_HALVINGS = 10;
     private static final int MAX_DEBT = EXACT_SAMPLES + MAX_HALVINGS * SAMPLES_PER_HALVING - 1;
-    private static final int SAMPLES_PER_MS = 2;
+    private static final long SAMPLES_PER_MS = 2;
 
     /** The ints of a cache line. */
     private static final int PADDING = 16;

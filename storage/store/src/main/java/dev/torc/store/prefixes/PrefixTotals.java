@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.IntToDoubleFunction;
 
@@ -117,7 +118,7 @@ public final class PrefixTotals {
             });
             shares.sort(Map.Entry.<Prefix, Double>comparingByValue().reversed());
             for (Map.Entry<Prefix, Double> small : shares.subList(MAX_PREFIXES / 4, shares.size())) {
-                Sums sums = byPrefix.remove(small.getKey());
+                Sums sums = Objects.requireNonNull(byPrefix.remove(small.getKey()));
                 sumsOf(small.getKey().parent()).add(sums, 1);
             }
         }
