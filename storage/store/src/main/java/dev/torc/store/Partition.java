@@ -395,6 +395,11 @@ public final class Partition extends PartitionCounters {
         sampled.count(Figure.MISSES, misses--, db, key, -1);
     }
 
+    /** Takes back the hit of a command that cannot use the value. */
+    void forgetHit(int db, Key key) {
+        sampled.count(Figure.HITS, hits--, db, key, -1);
+    }
+
     void countExpired(int db, long record) {
         sampled.count(Figure.EXPIRATIONS, ++stats.expired, db, record);
     }

@@ -145,15 +145,17 @@ public final class ValueLookup {
 
     private long fetch(int db, Key key, long record, Access access) {
         Partition partition = keyspace.partitionOf(key);
-        int counted = access == Access.READ || access == Access.INSPECT ? 1 : 0;
+        boolean isCounted = access == Access.READ || access == Access.INSPECT;
         if (Record.isOffloaded(record) && mayRerun.getAsBoolean()) {
-            partition.hits -= counted; // the rerun counts it
+            if (isCounted) {
+                partition.forgetHit(db, key); // the rerun counts it
+            }
             throw new ValueOffloadedException(SsdTier.place(db, key.hash(), record));
         }
         long fetched = partition.fetch(db, key, record);
-        if (fetched == 0) {
-            partition.hits -= counted;
-            partition.misses += counted;
+        if (fetched == 0 && isCounted) {
+            partition.forgetHit(db, key);
+            partition.countMiss(db, key);
         }
         return fetched;
     }
