@@ -179,6 +179,14 @@ final class ChangeReporter {
         reportSet(db, key, record, value, valueLength);
     }
 
+    /** Reports a large collection each time it grows past one of eight steps per doubling, so that edits stay cheap. */
+    void grew(int db, Key key, long bytesBefore, long bytes) {
+        long step = Math.max(Long.highestOneBit(bytes), LargeValueListener.BYTES_MIN) / 8;
+        if (bytesBefore < (bytes & -step)) {
+            keyspace.reportLarge(db, key, bytes);
+        }
+    }
+
     private void reportIfLarge(int db, Key key, int bytes) {
         if (bytes >= LargeValueListener.BYTES_MIN) {
             keyspace.reportLarge(db, key, bytes);

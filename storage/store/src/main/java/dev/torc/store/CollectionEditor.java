@@ -104,7 +104,11 @@ public final class CollectionEditor implements AutoCloseable {
         }
         long record = space.record();
         if (record != 0) {
-            partition.classes.resized(db, record, LargeCollections.nodeBytes(record) - nodeBytesBefore);
+            long nodeBytes = LargeCollections.nodeBytes(record);
+            partition.classes.resized(db, record, nodeBytes - nodeBytesBefore);
+            if (nodeBytes > nodeBytesBefore) {
+                partition.reporter.grew(db, key, nodeBytesBefore, nodeBytes);
+            }
         }
         if (collection.changes() > 0) {
             partition.reporter.edit(db, key, type, sizeBefore, log, collection, cause);

@@ -738,7 +738,7 @@ public final class Call implements Arguments {
                 && client().mayAwaitValues();
     }
 
-    /** A handler's second run counts nothing, and a client with CLIENT NO-TOUCH counts no use. */
+    /** A handler's second run counts nothing, and neither does a client with CLIENT NO-TOUCH. */
     private Partition.Access effective(Partition.Access access) {
         return isRepeated() ? Partition.Access.PEEK : client().noTouch() ? withoutTouch(access) : access;
     }
@@ -780,9 +780,8 @@ public final class Call implements Arguments {
 
     private static Partition.Access withoutTouch(Partition.Access access) {
         return switch (access) {
-            case READ -> Partition.Access.INSPECT;
-            case WRITE -> Partition.Access.PEEK;
-            case INSPECT, PEEK, OBSERVE -> access;
+            case READ, INSPECT, WRITE -> Partition.Access.PEEK;
+            case PEEK, OBSERVE -> access;
         };
     }
 }

@@ -545,9 +545,13 @@ final class Execution {
 
     /** Samples the key in argument {@code i}, whose partition is locked. */
     private void look(int i, long hash) {
-        call.placeKey(i, hash);
-        int slot = call.keyspace().whole().home(call.db(), call.key().slot());
-        sampler.used(call.db(), hash, slot, call.address(i), call.length(i));
+        if (call.client().noTouch()) {
+            sampler.skip();
+        } else {
+            call.placeKey(i, hash);
+            int slot = call.keyspace().whole().home(call.db(), call.key().slot());
+            sampler.used(call.db(), hash, slot, call.address(i), call.length(i));
+        }
         noteSize(i, hash);
     }
 

@@ -403,6 +403,7 @@ final class Dispatcher {
     /** Whether the proxy's own copy of a value may answer a client. If not, the nodes serve it. */
     private static boolean mayGetHotKeys(Client client) {
         return !client.tracking().isOn()
+                && !client.state().noTouch
                 && client.user() == null
                 && client.state().database == 0
                 && !client.queue().hasWrites()

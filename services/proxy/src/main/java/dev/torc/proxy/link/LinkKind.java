@@ -40,6 +40,9 @@ public final class LinkKind {
     /** A command of a greeting that earlier releases refuse. */
     static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
 
+    /** A command of a greeting that Redis refuses before 7.2. */
+    static final byte[] NO_TOUCH = command("CLIENT", "NO-TOUCH", "ON");
+
     /** The commands that tell a node of a connection's reads, by their ordinal. Nodes without a shield may refuse. */
     private static final List<byte[]> READS_CAPAS = readsCapas(List.of());
 
@@ -151,6 +154,9 @@ public final class LinkKind {
         }
         if ((kind & CONFIRMED_DELETES) != 0) {
             greeting.add(CLIENT_CAPA);
+        }
+        if (kind == reading(kind, ProxyReads.EXACT)) {
+            greeting.add(NO_TOUCH);
         }
         List<byte[]> capas = use == Use.SHARED ? SHARED_READS_CAPAS : READS_CAPAS;
         greeting.add(use == Use.BLOCKING ? CLIENT_ID : capas.get((kind & READS) >> READS_SHIFT));

@@ -199,6 +199,9 @@ public final class NodeLink implements ConnectionHandler {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
             }
+            if (Arrays.equals(command, LinkKind.NO_TOUCH)) {
+                return; // a node that refuses it counts the reads
+            }
             if (LinkKind.tellsReads(command) && !reply.startsWith("-NOPERM")) {
                 consistency = reply.endsWith(ProxyConnections.LOCAL_READS)
                         ? Consistency.LINEARIZABLE

@@ -251,7 +251,7 @@ public final class Client {
         noEvict = to;
     }
 
-    /** Whether its reads do not count as uses for eviction (CLIENT NO-TOUCH). */
+    /** Whether its reads count neither as uses for eviction nor as hits or misses (CLIENT NO-TOUCH). */
     public boolean noTouch() {
         return noTouch;
     }

@@ -49,9 +49,14 @@ public final class KeySampler {
         return (int) Math.floorMod(random >>> 16, (long) bound);
     }
 
-    /** Records a sampled key. The next one follows in about {@value #PERIOD} keys. */
-    public void used(int db, long hash, int slot, long key, int length) {
+    /** Passes over the key that is due. The next one follows in about {@value #PERIOD} keys. */
+    public void skip() {
         keysToGo += 1 + choose(2 * PERIOD - 1);
+    }
+
+    /** Records the key that is due. */
+    public void used(int db, long hash, int slot, long key, int length) {
+        skip();
         if (length <= NAME_BYTES_MAX) {
             hotKeys.add(id(db, hash), db, key, length);
         }
