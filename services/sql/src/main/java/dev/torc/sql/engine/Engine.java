@@ -4,10 +4,15 @@ import dev.torc.sql.keys.KeySource;
 import dev.torc.sql.keys.Limits;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.calcite.avatica.AvaticaConnection;
 import org.apache.calcite.avatica.Handler;
 import org.apache.calcite.avatica.HandlerImpl;
@@ -16,9 +21,18 @@ import org.apache.calcite.jdbc.CalciteJdbc41Factory;
 import org.apache.calcite.jdbc.CalciteSchema;
 import org.apache.calcite.jdbc.Driver;
 import org.apache.calcite.sql.parser.SqlParseException;
+import org.apache.calcite.sql.parser.SqlParser;
 
 /** Opens connections of Calcite that have the cache's tables and nothing else. */
 public final class Engine {
+    /** Finds the tokens that a syntax error names. */
+    private static final Pattern UNEXPECTED =
+            Pattern.compile("(?:Encountered|near the keyword) [\"'](.*?)[\"'] at line");
+
+    /** Reserved words that nobody means as names. */
+    private static final Set<String> CLAUSES = Set.of(
+            "SELECT", "FROM", "WHERE", "BY", "HAVING", "JOIN", "ON", "AS", "AND", "OR", "NOT", "LIKE", "IN", "LIMIT");
+
     private static final String SCHEMA = "cache";
 
     /**
@@ -88,7 +102,7 @@ public final class Engine {
         if (cause instanceof StackOverflowError || cause.getCause() instanceof StackOverflowError) {
             return "the query is nested too deeply";
         }
-        if (cause instanceof SqlParseException) {
+        if (cause instanceof SqlParseException && mayLackQuotes(message)) {
             return message + " Patterns and names that SQL reserves need double quotes: \"user:*\", \"count\".";
         }
         if (cause instanceof NumberFormatException) {
@@ -97,5 +111,17 @@ public final class Engine {
         return message.startsWith("Object '")
                 ? message + " (expected: keys, or a pattern such as \"user:*\")"
                 : message;
+    }
+
+    /** Whether a parser's message is about a pattern, or about a reserved word that could be meant as a name. */
+    private static boolean mayLackQuotes(String message) {
+        Matcher found = UNEXPECTED.matcher(message);
+        if (!found.find()) {
+            return false;
+        }
+        return found.group(1).contains(":")
+                || Stream.of(found.group(1).toUpperCase(Locale.ROOT).split(" ", -1))
+                        .anyMatch(word -> !CLAUSES.contains(word)
+                                && SqlParser.create("").getMetadata().isReservedWord(word));
     }
 }
