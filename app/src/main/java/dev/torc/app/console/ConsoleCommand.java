@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "",
             "Users log in with their server credentials, and have the same permissions. The console"
                     + " polls the nodes",
-            "as --user or, without a password, as the first permitted user who logs in. Examples:",
+            "as --user or, without a password, as the logged-in user with most permissions. Examples:",
             "  torc console --server localhost:7000",
             "  torc console --server 10.0.0.1:6379,10.0.0.2:6379 --environment production --read-only",
             "docs/console.md has the API."

@@ -1,7 +1,6 @@
 package dev.torc.app.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.torc.app.console.Browser;
 import dev.torc.app.logging.LogProvider;
@@ -16,7 +15,6 @@ import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.topology.Node;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The console's overview shows the state and the advice of {@code torc cluster status}, in Chromium. */
 @Large
 class ConsoleHealthTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-
     @Test
     void theOverviewFollowsTheStatusUntilTheManagersHaveNoMajority(@TempDir Path directory) throws Exception {
         LogProvider.choose();
@@ -50,28 +46,31 @@ class ConsoleHealthTest {
                     ""));
             try (ConsoleServer server = new ConsoleServer("127.0.0.1", 0, console)) {
                 browser.open("http://127.0.0.1:" + server.port() + "/");
-                awaitText(browser, ".shards .health", "ok");
+                browser.awaitText(".shards .health", "ok");
 
                 LocalServers.ask(primary, "CONFIG", "SET", "maxmemory-policy", "noeviction");
-                awaitText(browser, ".advice.warm", "torc cluster config set maxmemory-policy noeviction");
+                browser.awaitText(".advice.warm", "torc cluster config set maxmemory-policy noeviction");
 
+                browser.click(".shards .menu summary");
+                LocalServers.ask(primary, "CONFIG", "SET", "min-replicas-to-ack", "2");
+                browser.awaitText(".shards .health.unwell", "read only");
+                LocalServers.ask(primary, "CONFIG", "SET", "min-replicas-to-ack", "0");
+                browser.awaitText(".shards .health", "ok");
+
+                browser.evaluate("document.querySelector('.shards .menu button').focus()");
                 first.stop();
-                awaitText(browser, ".shards .health.unwell", "at risk");
-                awaitText(browser, ".advice.warm", "Manager 127.0.0.1:" + (plan.port() + TryPlan.MANAGER_DISTANCE));
+                browser.awaitText(".shards .health.unwell", "at risk");
+                assertThat(browser.evaluate("document.activeElement.matches('.menu[open] button')"))
+                        .as("the menu stays open while its shard's state changes")
+                        .isEqualTo(true);
+                browser.awaitText(".advice.warm", "Manager 127.0.0.1:" + (plan.port() + TryPlan.MANAGER_DISTANCE));
 
                 second.stop();
-                awaitText(browser, ".advice.bad", "The managers do not answer");
+                browser.awaitText(".advice.bad", "The managers do not answer");
                 assertThat(browser.evaluate("document.querySelectorAll('.shards .health').length"))
                         .isEqualTo(0L);
                 assertThat(browser.problems()).isEmpty();
             }
         }
-    }
-
-    private static void awaitText(Browser browser, String selector, String text) {
-        String script = "[...document.querySelectorAll('" + selector + "')].map(one => one.textContent).join()";
-        await().atMost(PATIENCE)
-                .untilAsserted(() ->
-                        assertThat(String.valueOf(browser.evaluate(script))).contains(text));
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.app.console.Browser;
+import dev.torc.app.console.Consoles;
+import dev.torc.app.console.Tour;
 import dev.torc.app.logging.LogProvider;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
@@ -28,6 +30,7 @@ import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,7 +139,7 @@ class ConsolePageTest {
                     .isEqualTo(true);
             browser.press("What helps …");
             browser.until("document.querySelector('.remedies')");
-            assertThat(texts(".remedies h3")).containsSubsequence("proxy", "near cache", "replicas", "copies");
+            assertThat(browser.texts(".remedies h3")).containsSubsequence("proxy", "near cache", "replicas", "copies");
             browser.press("Make copies");
             browser.until("document.querySelector('#toasts')?.textContent.includes('8 copies now, for a day')");
             await().atMost(Duration.ofMinutes(2))
@@ -148,11 +151,11 @@ class ConsolePageTest {
 
             logInAsNew("viewer", "~*", "+@all", "-@write", "-@admin");
             browser.until("document.querySelector('.notice.hot')?.textContent.includes('One key is the cause')");
-            assertThat(texts("main")).doesNotContain("page:home");
-            assertThat(texts("#top .badge")).isEqualTo("read only");
+            assertThat(browser.texts("main")).doesNotContain("page:home");
+            assertThat(browser.texts("#top .badge")).isEqualTo("read only");
             browser.open(page("keys"));
             browser.until("document.querySelector('.found a.key')");
-            assertThat(texts("main button")).doesNotContain("New key", "Invalidate");
+            assertThat(browser.texts("main button")).doesNotContain("New key", "Invalidate");
         } finally {
             isOver.set(true);
             load.join();
@@ -253,8 +256,8 @@ class ConsolePageTest {
                 + ".test(document.querySelector('.events')?.textContent)");
         assertThat(browser.evaluate("document.querySelector('.plot .mark') !== null"))
                 .isEqualTo(true);
-        assertThat(texts(".tile[aria-label='Hit ratio'] .tick.y")).contains("0 %", "100 %");
-        assertThat(texts(".tile .tick.x")).containsPattern("[0-9]{2}:[0-9]{2}");
+        assertThat(browser.texts(".tile[aria-label='Hit ratio'] .tick.y")).contains("0 %", "100 %");
+        assertThat(browser.texts(".tile .tick.x")).containsPattern("[0-9]{2}:[0-9]{2}");
         browser.press("5 min");
         browser.until("document.querySelector('.choice [aria-pressed=true]').textContent === '5 min'");
         browser.evaluate("document.querySelector('.plot').focus()");
@@ -263,12 +266,7 @@ class ConsolePageTest {
 
         browser.open(page("keys"));
         browser.until("document.querySelector('.tree .row')");
-        assertThat(texts(".tree .name")).as("the kinds of both shards").contains("left:", "right:");
-    }
-
-    private String texts(String selector) throws Exception {
-        return String.valueOf(browser.evaluate("[...document.querySelectorAll(" + Browser.quoted(selector)
-                + ")].map(element => element.textContent).join('|')"));
+        assertThat(browser.texts(".tree .name")).as("the kinds of both shards").contains("left:", "right:");
     }
 
     @Test
@@ -277,14 +275,14 @@ class ConsolePageTest {
         browser.open(page("overview"));
         logInAsNew("reports", "%R~*", "+@read");
         browser.until("location.hash === '#/keys' && document.querySelector('.found a.key')");
-        assertThat(texts("nav a")).startsWith("Keys").doesNotContain("Overview", "Activity", "SQL");
-        assertThat(texts("#top .badge")).isEqualTo("read only");
-        assertThat(texts("main button")).doesNotContain("New key", "Invalidate");
+        assertThat(browser.texts("nav a")).startsWith("Keys").doesNotContain("Overview", "Activity", "SQL");
+        assertThat(browser.texts("#top .badge")).isEqualTo("read only");
+        assertThat(browser.texts("main button")).doesNotContain("New key", "Invalidate");
         browser.open(page("keys/doc"));
         browser.until("document.querySelector('.about')");
-        assertThat(texts("main button")).doesNotContain("Save", "Delete", "Set", "Add tag");
+        assertThat(browser.texts("main button")).doesNotContain("Save", "Delete", "Set", "Add tag");
         assertThat(status("v1/command", "{\"command\": [\"STRLEN\", \"doc\"]}")).isEqualTo(200L);
-        assertThat(texts(".toast")).isEmpty();
+        assertThat(browser.texts(".toast")).isEmpty();
     }
 
     /** Creates a user who may run GET, waits until all nodes know it, and logs in on the open page. */
@@ -320,17 +318,62 @@ class ConsolePageTest {
                 "fetch('" + path + "'" + (body.isEmpty() ? "" : post) + ").then(reply => reply.status)");
     }
 
+    private static Tour tour(Browser browser, ConsoleServer of) {
+        return new Tour(browser, Consoles.url(of), ACCESS, List.of(0), key -> {
+            try {
+                return primaryOf(key);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
     @Test
-    void aTenantOfAProxyCannotFailAShardOver() throws Exception {
+    void theTourWorksOnTwoShardsAndThroughAProxy() throws Exception {
+        ask("any", "CONFIG", "SET", "compression", "no");
+        int port = FreePort.find();
+        try (ProxyServer _ = proxy(port);
+                ConsoleServer ofProxy = consoleOf("127.0.0.1:" + port)) {
+            for (ConsoleServer each : List.of(console, ofProxy)) {
+                tour(browser, each).ofTorc("torc cluster config set compression auto");
+            }
+        } finally {
+            ask("any", "CONFIG", "SET", "compression", "auto");
+        }
+    }
+
+    @Test
+    void anAdminSeesAllAfterALimitedUserWasFirst() throws Exception {
+        ask("any", "ACL", "SETUSER", "limited", "on", ">secret", "+info", "+slowlog|get");
+        Node seed = primaryOf("any");
+        try (ConsoleServer fresh = consoleOf(seed.address())) {
+            Consoles.open(browser, Consoles.url(fresh) + "icon.svg", "", "svg");
+            assertThat(status("v1/session", "{\"user\": \"limited\", \"password\": \"secret\"}"))
+                    .isEqualTo(200L);
+            Consoles.open(browser, Consoles.url(fresh), "overview", ".node");
+            assertThat(browser.texts("main")).doesNotContain("shard-2");
+
+            browser.press("limited");
+            Consoles.logIn(browser, "", "");
+            browser.awaitText("[data-shard=shard-2] .health", "ok");
+        }
+    }
+
+    private static ProxyServer proxy(int port) throws IOException {
         List<NodeAddress> seeds =
                 List.of(NodeAddress.of("127.0.0.1", primaryOf("any").port()));
         ClientSettings clients = new ClientSettings(
                 Tenants.open(), 100, 0, 10_000, -1, new LinkSettings(null, null, false, 1_000, 5_000));
+        return new ProxyServer(
+                "test",
+                new ProxySettings("127.0.0.1", port, 0, 0, 0, 1, 64 << 20, null, null, clients),
+                listener -> new AskedNodes(seeds, new NodeLogin(null, null, null), listener));
+    }
+
+    @Test
+    void aTenantOfAProxyCannotFailAShardOver() throws Exception {
         int port = FreePort.find();
-        try (ProxyServer _ = new ProxyServer(
-                        "test",
-                        new ProxySettings("127.0.0.1", port, 0, 0, 0, 1, 64 << 20, null, null, clients),
-                        listener -> new AskedNodes(seeds, new NodeLogin(null, null, null), listener));
+        try (ProxyServer _ = proxy(port);
                 ConsoleServer ofProxy = consoleOf("127.0.0.1:" + port)) {
             browser.open("http://127.0.0.1:" + ofProxy.port() + "/#/overview");
             browser.until("document.querySelector('.node.primary')");
@@ -416,15 +459,15 @@ class ConsolePageTest {
             }
             browser.until("/^Twice the memory would raise hits from \\d+ to \\d+\\s%/"
                     + ".test(document.querySelector('.sentence').textContent)");
-            assertThat(texts(".plot .tick.x")).contains("512 KB", "2 MB", "8 MB");
-            assertThat(texts(".cause")).contains("Evicted", "First use");
+            assertThat(browser.texts(".plot .tick.x")).contains("512 KB", "2 MB", "8 MB");
+            assertThat(browser.texts(".cause")).contains("Evicted", "First use");
             browser.click(".list tbody tr:nth-child(2) button");
             browser.until("document.querySelector('.plot .tick.x').textContent === '256 KB'");
 
             browser.click("[aria-label=Compression] button");
             browser.until(
                     "document.querySelector('[aria-label=Compression] .sentence')?.textContent.includes('would save about')");
-            assertThat(texts("[aria-label=Compression] td")).contains("all values");
+            assertThat(browser.texts("[aria-label=Compression] td")).contains("all values");
         } finally {
             for (String tag : tags) {
                 ask(tag, "CONFIG", "SET", "maxmemory", field(before, "maxmemory"));

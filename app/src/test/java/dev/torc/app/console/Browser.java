@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 /** Debian's Chromium without a window, driven by the DevTools protocol. Problems that the page logs fail the test. */
 public final class Browser implements AutoCloseable {
     /** Enough for a machine that does much else. */
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("torc.patience", 120));
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Process process;
     private final WebSocket socket;
     private final AtomicInteger lastId = new AtomicInteger();
+    private final AtomicInteger questions = new AtomicInteger();
     private final Map<Integer, CompletableFuture<Map<?, ?>>> waiting = new ConcurrentHashMap<>();
     private final List<String> problems = new CopyOnWriteArrayList<>();
 
@@ -120,6 +122,9 @@ public final class Browser implements AutoCloseable {
             if (reply != null) {
                 reply.complete(message);
             }
+        } else if ("Page.javascriptDialogOpening".equals(message.get("method"))) {
+            questions.incrementAndGet();
+            post(lastId.incrementAndGet(), "Page.handleJavaScriptDialog", Map.of("accept", true));
         } else if ("Runtime.exceptionThrown".equals(message.get("method"))) {
             problems.add(String.valueOf(message.get("params")));
         }
@@ -130,11 +135,58 @@ public final class Browser implements AutoCloseable {
         int id = lastId.incrementAndGet();
         CompletableFuture<Map<?, ?>> reply = new CompletableFuture<>();
         waiting.put(id, reply);
-        Json message = new Json().put("id", id).put("method", method).put("params", parameters);
-        socket.sendText(message.toString(), true).join();
+        post(id, method, parameters);
         Map<?, ?> answer = reply.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertThat(answer.get("error")).as(method).isNull();
         return answer.get("result") instanceof Map<?, ?> result ? result : Map.of();
+    }
+
+    private synchronized void post(int id, String method, Map<String, ?> parameters) {
+        Json message = new Json().put("id", id).put("method", method).put("params", parameters);
+        socket.sendText(message.toString(), true).join();
+    }
+
+    /** Returns how often the browser has asked before leaving a page. The answer is always yes. */
+    public int questions() {
+        return questions.get();
+    }
+
+    /** Returns the texts of all elements that match, with | between them. */
+    public String texts(String selector) throws Exception {
+        return String.valueOf(evaluate(
+                "[...document.querySelectorAll(" + quoted(selector) + ")].map(one => one.textContent).join('|')"));
+    }
+
+    /** Waits until the {@link #texts} contain a text. */
+    public void awaitText(String selector, String text) {
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(texts(selector))
+                        .as("%s in a page with: %s", selector, texts("main, #toasts"))
+                        .contains(text));
+    }
+
+    /** Presses and releases the mouse on an element, as the first or second click of a double click. */
+    public void mouse(String selector, int clickCount) throws Exception {
+        List<?> place =
+                (List<?>) Objects.requireNonNull(evaluate("(box => [box.x + box.width / 2, box.y + box.height / 2])"
+                        + "(document.querySelector(" + quoted(selector) + ").getBoundingClientRect())"));
+        for (String type : List.of("mousePressed", "mouseReleased")) {
+            send(
+                    "Input.dispatchMouseEvent",
+                    Map.of(
+                            "type",
+                            type,
+                            "x",
+                            place.get(0),
+                            "y",
+                            place.get(1),
+                            "button",
+                            "left",
+                            "clickCount",
+                            clickCount));
+        }
     }
 
     public void open(String url) throws Exception {

@@ -189,6 +189,10 @@ class ReverseProxyTest {
             browser.key("Enter", 13);
             browser.until("document.querySelector('.log .reply')?.textContent.startsWith('PONG')");
             assertThat(browser.send("Network.getCookies", Map.of()).toString()).contains("secure=true");
+            if (proxy == Proxy.DOCUMENTED) {
+                new Tour(browser, "https://" + HOST + "/", new NodeAccess("secret", null), node)
+                        .ofTorc("starts by itself");
+            }
         }
     }
 

@@ -119,7 +119,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.of("POST", "session", LOGS_IN, Gate.SMALL_BODY, this::logIn),
                         Route.get("cluster", live::cluster, Right.WATCH),
                         Route.get("history", live::history, Right.WATCH),
-                        Route.get("compression", new CompressionApi()::serve, Right.WATCH),
+                        Route.get("compression", new CompressionApi(watcher)::serve, Right.WATCH),
                         Route.get("memory", new MemoryApi(watcher)::serve, Right.WATCH),
                         Route.get(
                                 "shield",

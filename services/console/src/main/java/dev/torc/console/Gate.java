@@ -66,7 +66,15 @@ final class Gate {
         if (!route.rights().isEmpty() || route.effect() == Effect.LOGS_IN) {
             logins.offerToWatch(user);
         }
-        route.handler().serve(exchange, user);
+        route.handler().serve(exchange, user.in(database(exchange)));
+    }
+
+    private static int database(Exchange exchange) throws Problem {
+        String number = exchange.text("db", "0");
+        if (!number.matches("[0-9]{1,9}")) {
+            throw Problem.badRequest("db=" + number + " (expected: the number of a database)");
+        }
+        return Integer.parseInt(number);
     }
 
     private Route find(Exchange exchange) throws Problem {

@@ -72,6 +72,7 @@ class ApiTest {
                 "{\"value\": \"x\", \"tags\": [null]}",
                 "{\"value\": []}",
                 "{\"value\": \"x\", \"ttl\": -1}",
+                "{\"value\": \"x\", \"ttl\": \"10d\"}",
                 "{\"value\": \"x\"",
                 "{}")) {
             HttpResponse<String> response = console.json("PUT", "/v1/keys/k", wrong);

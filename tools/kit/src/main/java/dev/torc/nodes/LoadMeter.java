@@ -122,8 +122,13 @@ public final class LoadMeter {
 
     /** Returns how many commands on data the node has run since its start. */
     private static long operations(NodeClient client) throws IOException {
+        return operations(client.call("INFO", "commandstats").text());
+    }
+
+    /** Returns how many commands on data a reply to INFO commandstats counts. */
+    public static long operations(String info) {
         long calls = 0;
-        for (String line : client.call("INFO", "commandstats").text().lines().toList()) {
+        for (String line : info.lines().toList()) {
             Matcher parts = CALLS.matcher(line);
             if (parts.matches() && !ABOUT_THE_SERVER.contains(parts.group(1))) {
                 calls += Long.parseLong(parts.group(2));

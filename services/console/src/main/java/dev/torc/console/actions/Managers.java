@@ -46,6 +46,8 @@ public final class Managers implements AutoCloseable {
     private volatile long knownNanos = System.nanoTime() - OUTDATED_NS;
     private final AtomicReference<@Nullable Look> look = new AtomicReference<>();
     private Map<String, String> openedWith = Map.of();
+    private volatile @Nullable NodeAccess askedAs;
+    private @Nullable NodeAccess openedAs;
     private @Nullable ClusterControl control;
     private boolean closed;
 
@@ -60,7 +62,13 @@ public final class Managers implements AutoCloseable {
     /** Returns what was known a few seconds ago, and asks the managers in the background. */
     public ManagerView knowledge() {
         Look next = new Look(System.nanoTime(), new CountDownLatch(1));
-        if (next.startNanos - nextNanos >= 0 && look.compareAndSet(null, next)) {
+        NodeAccess access = watcher.access();
+        boolean hasNewLogin = !Objects.equals(access, askedAs); // it may be allowed what the last one was not
+        if ((hasNewLogin || next.startNanos - nextNanos >= 0) && look.compareAndSet(null, next)) {
+            askedAs = access;
+            if (hasNewLogin) {
+                knownNanos = next.startNanos - OUTDATED_NS;
+            }
             Thread.ofVirtual().name("console-managers").start(() -> look(next));
         }
         if (!(look.get() instanceof Look running) || System.nanoTime() - knownNanos < OUTDATED_NS) {
@@ -95,7 +103,8 @@ public final class Managers implements AutoCloseable {
         try {
             if (control != null && acting.get() == 0) {
                 Map<String, String> now = settings();
-                if (!ACCESS.stream().allMatch(name -> Objects.equals(now.get(name), openedWith.get(name)))) {
+                if (!Objects.equals(watcher.access(), openedAs)
+                        || !ACCESS.stream().allMatch(name -> Objects.equals(now.get(name), openedWith.get(name)))) {
                     control.close();
                     control = null;
                 }
@@ -131,6 +140,7 @@ public final class Managers implements AutoCloseable {
             }
             control = opener.open(settings, access);
             openedWith = settings;
+            openedAs = access;
         }
         return control;
     }

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,8 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
     }
 
     /**
-     * Counts the keys, with a few examples. {@code exact} is false if there was no time to see all of them.
+     * Counts the keys of all databases, with a few examples. {@code exact} is false if there was no time to see all of
+     * them, or the user may not.
      *
      * <p>SCAN returns keys in the order of their hashes, so those seen first are a fair sample of a shard.
      */
@@ -76,37 +79,53 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
         double estimated = 0;
         boolean isExact = true;
         List<Object> examples = new ArrayList<>();
-        List<Node> primaries = commands.primaries();
-        for (int shard = 0; shard < primaries.size(); shard++) {
-            Node node = primaries.get(shard);
-            long keys = commands.runAt(node, words("DBSIZE")).integer();
-            long end = System.nanoTime() + Math.max(0, deadline - System.nanoTime()) / (primaries.size() - shard);
-            KeyScan walk = new KeyScan(List.of(node), pattern, commands::runAt);
+        SortedSet<Integer> affected = new TreeSet<>();
+        List<Database> databases = Database.all(commands);
+        for (int i = 0; i < databases.size(); i++) {
+            Database database = databases.get(i);
+            Commands there = commands.in(database.number());
+            long end = System.nanoTime() + Math.max(0, deadline - System.nanoTime()) / (databases.size() - i);
+            KeyScan walk = new KeyScan(List.of(database.node()), pattern, there::runAt);
             long seen = 0;
             long here = 0;
-            do {
-                long held = commands.allowance().held();
-                int shown = examples.size();
-                List<byte[]> matching = withTags(node, walk.next(PIECE));
-                seen += PIECE;
-                here += matching.size();
-                matching.stream().limit(EXAMPLES - shown).map(Bytes::toJson).forEach(examples::add);
-                if (examples.size() == shown) { // nothing of this piece is kept
-                    commands.allowance().giveBack(commands.allowance().held() - held);
+            try {
+                do {
+                    here += countNext(there, walk, examples);
+                    seen += PIECE;
+                } while (!walk.isDone() && System.nanoTime() < end);
+            } catch (Problem e) {
+                if (e.status() != Problem.FORBIDDEN || database.number() == commands.database()) {
+                    throw e;
                 }
-            } while (!walk.isDone() && System.nanoTime() < end);
+            }
+            if (here > 0) {
+                affected.add(database.number());
+            }
             boolean isComplete = walk.isDone();
             isExact &= isComplete;
-            estimated += isComplete ? here : Math.max(here, (double) here * keys / seen);
+            estimated += isComplete ? here : Math.max(here, (double) here * database.keys() / Math.max(1, seen));
         }
         Map<String, Object> preview = new LinkedHashMap<>();
         preview.put("keys", Math.round(estimated));
         preview.put("exact", isExact);
+        preview.put("databases", List.copyOf(affected));
         preview.put("examples", examples);
         return preview;
     }
 
-    private List<byte[]> withTags(Node node, List<byte[]> keys) throws IOException {
+    /** Returns the number of affected keys in a scan's next page, and fills up the examples with them. */
+    private int countNext(Commands there, KeyScan walk, List<Object> examples) throws IOException {
+        long held = there.allowance().held();
+        int shown = examples.size();
+        List<byte[]> matching = withTags(there, walk.node(), walk.next(PIECE));
+        matching.stream().limit(EXAMPLES - shown).map(Bytes::toJson).forEach(examples::add);
+        if (examples.size() == shown) { // nothing of this page is kept
+            there.allowance().giveBack(there.allowance().held() - held);
+        }
+        return matching.size();
+    }
+
+    private List<byte[]> withTags(Commands there, Node node, List<byte[]> keys) throws IOException {
         if (tags.isEmpty() || keys.isEmpty()) {
             return keys;
         }
@@ -116,7 +135,7 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
             words.addAll(tags);
             questions.add(words(words.toArray()));
         }
-        List<RespValue> answers = commands.at(node, questions);
+        List<RespValue> answers = there.at(node, questions);
         List<byte[]> tagged = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             if (checked(answers.get(i)).integer() > 0) {

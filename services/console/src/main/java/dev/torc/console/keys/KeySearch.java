@@ -50,6 +50,21 @@ record KeySearch(Commands commands, @Nullable String type) {
         return page;
     }
 
+    /** Describes those of some keys that exist, and that the user may see. */
+    List<Map<String, Object>> named(List<byte[]> names) throws IOException {
+        List<Map<String, Object>> found = new ArrayList<>();
+        for (byte[] name : names) {
+            Map<String, Object> key =
+                    description(name, unhidden(commands, name, commands.together(name, questions(name))));
+            if (key.get("type") instanceof String actual
+                    && !actual.equals("none")
+                    && (type == null || type.equalsIgnoreCase(actual))) {
+                found.add(key);
+            }
+        }
+        return found;
+    }
+
     private RespValue scan(Node node, byte[]... scan) throws IOException {
         List<byte[]> all = new ArrayList<>(List.of(scan));
         if (type != null) {

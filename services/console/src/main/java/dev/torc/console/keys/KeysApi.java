@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * GET    /v1/keys/{key}     type, time to live, tags and value; ?raw for the bytes alone; ?path in a document
  * PUT    /v1/keys/{key}     a new value: bytes, or JSON with ttl and tags; "If-None-Match: *" only creates
- * DELETE /v1/keys/{key}
- * GET    /v1/keys           ?prefix or ?match, and ?type: keys by name
+ * DELETE /v1/keys/{key}     all three take ?key in place of the path, where browsers would resolve "." and ".."
+ * GET    /v1/keys           ?prefix or ?match, and ?type: keys by name; ?exact also looks a name up
  * GET    /v1/prefixes       kinds of keys, with estimated memory
  * POST   /v1/invalidate     many keys, by prefix, pattern or tag; "preview" only counts
  * </pre>
@@ -37,7 +37,7 @@ public final class KeysApi {
 
     /** Serves {@code GET /v1/keys}: one key, or a search. */
     public static void get(Exchange exchange, User user) throws IOException {
-        if (exchange.length() > 3 || exchange.bytes(2).length > 0) {
+        if (exchange.length() > 3 || exchange.bytes(2).length > 0 || exchange.bytesOf("key") != null) {
             get(exchange, user.commands(), key(exchange));
         } else {
             search(exchange, user.commands());
@@ -51,8 +51,14 @@ public final class KeysApi {
         exchange.reply(200, Map.of("deleted", deleted == 1));
     }
 
-    /** Returns the rest of the path. A slash in a key needs no encoding. */
+    /** Returns the parameter {@code key}, or the rest of the path. A slash in a key needs no encoding. */
     private static byte[] key(Exchange exchange) throws Problem {
+        if (exchange.bytesOf("key") instanceof byte[] named) {
+            if (exchange.length() > 3 || exchange.bytes(2).length > 0) {
+                throw Problem.badRequest("the request names two keys (expected: /v1/keys/KEY or /v1/keys?key=KEY)");
+            }
+            return named;
+        }
         ByteArrayOutputStream key = new ByteArrayOutputStream();
         for (int i = 2; i < exchange.length(); i++) {
             if (i > 2) {
@@ -102,10 +108,13 @@ public final class KeysApi {
     private static void search(Exchange exchange, Commands commands) throws IOException {
         byte[] prefix = Objects.requireNonNullElse(exchange.bytesOf("prefix"), new byte[0]);
         byte[] pattern = Objects.requireNonNullElse(exchange.bytesOf("match"), Glob.startingWith(prefix));
-        exchange.reply(
-                200,
-                new KeySearch(commands, exchange.text("type"))
-                        .find(pattern, exchange.text("next", ""), exchange.number("count", COUNT, COUNT_MAX)));
+        KeySearch search = new KeySearch(commands, exchange.text("type"));
+        Map<String, Object> page =
+                search.find(pattern, exchange.text("next", ""), exchange.number("count", COUNT, COUNT_MAX));
+        if (!exchange.allOf("exact").isEmpty()) {
+            page.put("exact", search.named(exchange.allOf("exact")));
+        }
+        exchange.reply(200, page);
     }
 
     /** Serves {@code PUT /v1/keys}. */

@@ -20,6 +20,7 @@ import dev.torc.store.types.ValueType;
 import dev.torc.terminal.Json;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,10 +104,22 @@ final class ValueReader {
     private void string() throws IOException {
         long length = length("STRLEN");
         RespValue value = commands.look(key, length > TEXT_MAX ? TEXT_MAX - 1 : -1);
-        data.put("value", Bytes.toJson(value));
-        if (length > TEXT_MAX) {
+        if (length > TEXT_MAX && value.bytes() instanceof byte[] start) {
+            data.put("value", beginning(start));
             data.put("cut", true);
+        } else {
+            data.put("value", Bytes.toJson(value));
         }
+    }
+
+    /** Returns the start of a string as JSON. Text stays text even if the cut splits a character of up to 4 bytes. */
+    private static Object beginning(byte[] start) {
+        for (int dropped = 0; dropped < Math.min(4, start.length); dropped++) {
+            if (Bytes.text(Arrays.copyOf(start, start.length - dropped)) instanceof String text) {
+                return text;
+            }
+        }
+        return Bytes.toJson(start);
     }
 
     private void list() throws IOException {

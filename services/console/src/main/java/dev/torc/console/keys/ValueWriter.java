@@ -53,13 +53,10 @@ record ValueWriter(Commands commands, boolean isNew) {
             if (seconds == null) {
                 return new Options(0, tags);
             }
-            try {
-                double parsed = Double.parseDouble(seconds.toString());
-                if (parsed >= 0.001 && parsed < 1e12) {
-                    return new Options(Math.round(parsed * 1000), tags);
-                }
-            } catch (NumberFormatException e) {
-                // refused below
+            // Java's own parser would read "10d" as 10.
+            double parsed = isDouble(seconds.toString()) ? Double.parseDouble(seconds.toString()) : 0;
+            if (parsed >= 0.001 && parsed < 1e12) {
+                return new Options(Math.round(parsed * 1000), tags);
             }
             throw Problem.badRequest("ttl " + seconds + " (expected: seconds, 0.001 or more)");
         }
@@ -195,7 +192,7 @@ record ValueWriter(Commands commands, boolean isNew) {
         throw Problem.badRequest("score " + text + " (expected: a number, inf or -inf)");
     }
 
-    /** Whether a text is a decimal number that is neither too large nor too small for a score. */
+    /** Whether a text is a decimal number that is neither too large nor too small for a double. */
     private static boolean isDouble(String text) {
         Matcher parts = DECIMAL.matcher(text);
         if (!parts.matches()) {

@@ -9,12 +9,15 @@ import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,48 +31,82 @@ final class Activity {
     /** Uses a second from which a key is worth a line. */
     private static final int HOT = 10;
 
-    /** CLIENT LIST of more clients would cost the node too much. */
+    /** CLIENT LIST of more clients would cost the node too much, unless somebody looks for one. */
     private static final int CLIENTS_MAX = 2_000;
 
     private static final Set<String> CLIENT_FIELDS =
             Set.of("id", "addr", "name", "age", "idle", "db", "cmd", "user", "tot-mem", "flags", "lib-name");
 
     private final Members.Member member;
+
+    /** Whether another node in the lists has the same keys. */
+    private final boolean isCopy;
+
     private final String address;
-    private final List<Map<String, Object>> hotKeys = new ArrayList<>();
-    private final List<Map<String, Object>> bigKeys = new ArrayList<>();
+    private final List<RankedKey> hotKeys = new ArrayList<>();
+    private final List<RankedKey> bigKeys = new ArrayList<>();
     private final List<Map<String, Object>> slow = new ArrayList<>();
     private final List<Map<String, Object>> clients = new ArrayList<>();
     private final List<Object> problems = new ArrayList<>();
+
+    /** The names of the lists to which this node has contributed what it knows. */
+    private final Set<String> answered = new HashSet<>();
+
     private long connections;
 
-    private Activity(Members.Member member) {
+    private Activity(Members.Member member, boolean isCopy) {
+        this.isCopy = isCopy;
         this.member = member;
         this.address = member.node().address();
     }
 
-    static Map<String, Object> of(Watcher.View view, Commands commands) {
-        List<Activity> all = view.askAll((member, watch) -> new Activity(member).ask(commands, watch));
+    /** @param filter a text that each entry must contain, in any case; empty for all entries */
+    static Map<String, Object> of(Watcher.View view, Commands commands, String filter) {
+        Set<Members.Member> copies = view.members().shards().stream()
+                .flatMap(shard -> shard.nodes().stream().skip(1))
+                .collect(Collectors.toSet());
+        List<Activity> all = view.askAll((member, watch) ->
+                new Activity(member, copies.contains(member)).ask(commands, watch, !filter.isEmpty()));
         Map<String, Object> data = new LinkedHashMap<>();
-        data.put("hotKeys", first(all, of -> of.hotKeys, "usesPerSecond"));
-        data.put("bigKeys", first(all, of -> of.bigKeys, "bytes"));
-        data.put("slow", first(all, of -> of.slow, "at"));
-        data.put("clients", first(all, of -> of.clients, "tot-mem"));
+        Map<String, Object> lists = new LinkedHashMap<>();
+        for (Listing listing : List.of(
+                new Listing("hotKeys", "usesPerSecond", keys(all, of -> of.hotKeys, "usesPerSecond")),
+                new Listing("bigKeys", "bytes", keys(all, of -> of.bigKeys, "bytes")),
+                new Listing("slow", "at", all.stream().flatMap(of -> of.slow.stream())),
+                new Listing("clients", "tot-mem", all.stream().flatMap(of -> of.clients.stream())))) {
+            List<Map<String, Object>> matching = listing.matching(filter.toLowerCase(Locale.ROOT));
+            boolean isComplete = all.stream().allMatch(of -> of.answered.contains(listing.name));
+            data.put(listing.name, matching.subList(0, Math.min(matching.size(), SHOWN_MAX)));
+            lists.put(listing.name, Map.of("matches", matching.size(), "complete", isComplete));
+        }
+        data.put("lists", lists);
         data.put("primaryConnections", connections(all, true));
         data.put("replicaConnections", connections(all, false));
         data.put("problems", all.stream().flatMap(of -> of.problems.stream()).toList());
         return data;
     }
 
-    /** Returns the entries of one list of all nodes that have the largest values of a field. */
-    private static List<Map<String, Object>> first(
-            List<Activity> all, Function<Activity, List<Map<String, Object>>> list, String field) {
-        return all.stream()
-                .flatMap(of -> list.apply(of).stream())
-                .sorted(Comparator.comparingLong((Map<String, Object> entry) -> number(entry, field))
-                        .reversed())
-                .limit(SHOWN_MAX)
-                .toList();
+    /** One list of all nodes, and the field whose largest values come first. */
+    private record Listing(String name, String order, Stream<Map<String, Object>> entries) {
+        List<Map<String, Object>> matching(String lowerCase) {
+            return entries.filter(entry -> entry.values().stream().anyMatch(value -> contains(value, lowerCase)))
+                    .sorted(Comparator.comparingLong((Map<String, Object> entry) -> number(entry, order))
+                            .reversed())
+                    .toList();
+        }
+
+        private static boolean contains(Object value, String lowerCase) {
+            String text = value instanceof List<?> words
+                    ? words.stream().map(String::valueOf).collect(Collectors.joining(" "))
+                    : value.toString();
+            return text.toLowerCase(Locale.ROOT).contains(lowerCase);
+        }
+    }
+
+    private static Stream<Map<String, Object>> keys(
+            List<Activity> all, Function<Activity, List<RankedKey>> list, String field) {
+        return RankedKey.sums(all.stream().flatMap(of -> list.apply(of).stream())).stream()
+                .map(key -> key.toMap(field));
     }
 
     /** Counts from the same samples as the overview. The list is truncated, and includes replication links. */
@@ -85,13 +122,14 @@ final class Activity {
     }
 
     /** Fills the lists of one node. They stay empty if the watcher knows that it does not answer. */
-    private Activity ask(Commands commands, @Nullable NodeWatch watch) {
+    private Activity ask(Commands commands, @Nullable NodeWatch watch, boolean isSearch) {
         if (watch == null || !watch.problem().isEmpty()) {
+            problems.add(address + " does not answer");
             return this;
         }
         Figures figures = watch.newest();
         connections = figures == null ? 0 : figures.clients();
-        boolean hasMany = connections > CLIENTS_MAX;
+        boolean hasMany = connections > CLIENTS_MAX && !isSearch;
         try {
             List<RespValue> replies = commands.at(
                     member.node(),
@@ -100,18 +138,23 @@ final class Activity {
                             words("TORC", "HOTKEYS", "COUNT", A_NODE, "MIN", HOT),
                             words("TORC", "BIGKEYS", "COUNT", A_NODE),
                             hasMany ? words("PING") : words("CLIENT", "LIST")));
-            for (RespValue reply : replies) {
-                if (reply.isError() && !reply.text().startsWith("ERR unknown")) { // Redis has no TORC
+            for (int i = 0; i < replies.size(); i++) {
+                RespValue reply = replies.get(i);
+                if (!reply.isError()) {
+                    answered.add(
+                            List.of("slow", "hotKeys", "bigKeys", "clients").get(i));
+                } else if (!reply.text().startsWith("ERR unknown")) { // Redis has no TORC
                     problems.add(address + ": " + reply.text());
                 }
             }
             slow(replies.get(0));
-            if (member.isPrimary()) { // replicas have the same keys
-                keys(replies.get(1), "uses-per-second", "usesPerSecond", hotKeys);
-                keys(replies.get(2), "bytes", "bytes", bigKeys);
+            hotKeys.addAll(RankedKey.all(member.node(), replies.get(1), "uses-per-second"));
+            if (!isCopy) {
+                bigKeys.addAll(RankedKey.all(member.node(), replies.get(2), "bytes"));
             }
             if (hasMany) {
-                problems.add(address + " has more than " + CLIENTS_MAX + " clients: they are not listed");
+                answered.remove("clients");
+                problems.add(address + " has more than " + CLIENTS_MAX + " clients: type a filter to find one");
             } else {
                 clients(replies.get(3));
             }
@@ -119,16 +162,6 @@ final class Activity {
             problems.add(String.valueOf(e.getMessage()));
         }
         return this;
-    }
-
-    private void keys(RespValue reply, String field, String shown, List<Map<String, Object>> into) throws IOException {
-        for (NodeWatch.RankedKey key : NodeWatch.RankedKey.all(reply, field)) {
-            Map<String, Object> data = new LinkedHashMap<>();
-            data.put("key", key.name());
-            data.put(shown, key.figure());
-            data.put("node", address);
-            into.add(data);
-        }
     }
 
     /** Whether a command is one of those by which replicas, consoles and monitors follow a server. */

@@ -2,7 +2,6 @@ package dev.torc.console.live;
 
 import dev.torc.console.live.Members.Member;
 import dev.torc.console.live.Members.Shard;
-import dev.torc.console.live.NodeWatch.RankedKey;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.topology.Node;
 import dev.torc.topology.load.Outlier;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -76,8 +76,12 @@ record ClusterJson(
     }
 
     private @Nullable Figures figures(Shard shard) {
-        NodeWatch watch = primary(shard);
-        return watch == null || !watch.problem().isEmpty() ? null : watch.newest();
+        return shard.figures(node -> answering(node) instanceof NodeWatch watch ? watch.newest() : null);
+    }
+
+    private @Nullable NodeWatch answering(Node node) {
+        NodeWatch watch = view.watches().get(node);
+        return watch != null && watch.problem().isEmpty() ? watch : null;
     }
 
     private Map<String, Object> shard(Shard shard, Track track, List<Outlier> outliers, @Nullable Long since) {
@@ -93,6 +97,7 @@ record ClusterJson(
         Figures figures = figures(shard);
         if (figures != null) {
             data.put("load", figures.toMap());
+            addCause(shard, data);
         }
         for (Outlier outlier : outliers) {
             if (outlier.load().shard().equals(name)) {
@@ -102,7 +107,6 @@ record ClusterJson(
         }
         NodeWatch primary = primary(shard);
         if (primary != null) {
-            addCause(shard.nodes().getFirst().node(), primary, figures, data);
             addMemoryWarning(shard.nodes().getFirst().node(), new InfoReply(primary.info()), data);
         }
         if (since != null) {
@@ -128,18 +132,25 @@ record ClusterJson(
         }
     }
 
-    private void addCause(Node node, NodeWatch primary, @Nullable Figures figures, Map<String, Object> data) {
-        List<RankedKey> hotKeys = primary.hotKeys(); // the watcher may replace them at any moment
-        if (figures == null || hotKeys.isEmpty()) {
+    private void addCause(Shard shard, Map<String, Object> data) {
+        List<NodeWatch> watches = shard.nodes().stream()
+                .map(member -> answering(member.node()))
+                .filter(Objects::nonNull)
+                .toList();
+        List<RankedKey> hotKeys = RankedKey.sums(watches.stream().flatMap(watch -> watch.hotKeys().stream()));
+        if (hotKeys.isEmpty()) {
             return;
         }
         RankedKey hottest = hotKeys.getFirst();
-        double part = primary.operations().partOf(hottest.figure());
+        double part =
+                FadingRate.sum(watches.stream().map(NodeWatch::operations)).partOf(hottest.figure());
         if (hottest.figure() < CAUSE_MIN || part < CAUSE_PART) {
             return;
         }
-        if (showsKeys.test(node)) {
-            data.put("busiestKey", Map.of("key", hottest.name(), "usesPerSecond", hottest.figure(), "part", part));
+        if (showsKeys.test(hottest.node())) {
+            Map<String, Object> key = hottest.toMap("usesPerSecond");
+            key.put("part", part);
+            data.put("busiestKey", key);
         } else {
             data.put("hasHiddenCause", true);
         }

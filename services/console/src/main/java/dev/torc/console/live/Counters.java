@@ -12,7 +12,7 @@ import java.util.TreeMap;
  *
  * @param info the fields of INFO
  * @param keys number of keys in all databases
- * @param calls commands on data
+ * @param calls commands on data; -1 if the server does not count them
  * @param latencies how many of them took up to so many microseconds; the counts add up from bound to bound
  */
 record Counters(long nanos, InfoReply info, long keys, long calls, TreeMap<Long, Long> latencies) {
@@ -20,21 +20,17 @@ record Counters(long nanos, InfoReply info, long keys, long calls, TreeMap<Long,
     static Counters read(long nanos, RespValue info, RespValue histogram) throws IOException {
         InfoReply fields = InfoReply.parse(info.text());
         long keys = NodeClient.databasesIn(info.text()).values().stream().reduce(0L, Long::sum);
-        long calls = 0;
+        long calls = info.text().contains("# Commandstats") ? LoadMeter.operations(info.text()) : -1;
         TreeMap<Long, Long> byBound = new TreeMap<>();
         if (histogram.isError()) {
-            return new Counters(nanos, fields, keys, -1, byBound);
+            return new Counters(nanos, fields, keys, calls, byBound);
         }
         for (int i = 0; i + 1 < histogram.items().size(); i += 2) {
             RespValue command = histogram.item(i + 1);
-            RespValue count = command.get("calls");
             RespValue buckets = command.get("histogram_usec");
-            if (count == null
-                    || buckets == null
-                    || LoadMeter.isAboutTheServer(histogram.item(i).text())) {
+            if (buckets == null || LoadMeter.isAboutTheServer(histogram.item(i).text())) {
                 continue;
             }
-            calls += count.integer();
             long before = 0;
             for (int j = 0; j + 1 < buckets.items().size(); j += 2) {
                 long upTo = buckets.item(j + 1).integer();

@@ -61,6 +61,27 @@ record Figures(
         return merged(shards, at, 1);
     }
 
+    /**
+     * Returns a primary's figures with the reads that one of its replicas has served. A replica of Redis counts the
+     * replicated writes as commands too, so its lookups are the limit.
+     */
+    Figures withReplica(Figures replica) {
+        double reads = Math.min(replica.operations, replica.hits + replica.misses);
+        return new Figures(
+                at,
+                operations + reads,
+                hits + replica.hits,
+                misses + replica.misses,
+                reads > 0 ? Math.max(p50Micros, replica.p50Micros) : p50Micros,
+                reads > 0 ? Math.max(p99Micros, replica.p99Micros) : p99Micros,
+                usedBytes,
+                maxBytes,
+                evicted,
+                expired,
+                keys,
+                clients);
+    }
+
     /** Returns one shard's figures for the time of several looks. */
     static Figures mean(List<Figures> looks) {
         return merged(looks, looks.getLast().at, looks.size());

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * GET /v1/cluster     shards, nodes and figures; ?since=UNIXMILLIS adds the history from then on
  * GET /v1/history     figures and events of the last ?minutes, of all shards together or of one ?shard
- * GET /v1/activity    hot keys, big keys, slow requests and clients of all nodes
+ * GET /v1/activity    hot keys, big keys, slow requests and clients of all nodes; ?filter searches them
  * </pre>
  */
 public final class LiveApi {
@@ -92,6 +92,6 @@ public final class LiveApi {
 
     /** Serves {@code /v1/activity}. */
     public void activity(Exchange exchange, User user) throws IOException {
-        exchange.reply(200, Activity.of(watcher.view(), user.commands()));
+        exchange.reply(200, Activity.of(watcher.view(), user.commands(), exchange.text("filter", "")));
     }
 }

@@ -8,8 +8,10 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes by shard, as one of them knows them.
@@ -30,7 +32,18 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
      * @param slots first and last slot of each range
      * @param nodes the primary first
      */
-    record Shard(List<List<Integer>> slots, List<Member> nodes) {}
+    record Shard(List<List<Integer>> slots, List<Member> nodes) {
+        /** Returns the primary's figures with the reads of the replicas, or null if the primary has none. */
+        @Nullable Figures figures(Function<Node, @Nullable Figures> ofNode) {
+            Figures all = nodes.isEmpty() ? null : ofNode.apply(nodes.getFirst().node);
+            for (int i = 1; all != null && i < nodes.size(); i++) {
+                if (ofNode.apply(nodes.get(i).node) instanceof Figures replica) {
+                    all = all.withReplica(replica);
+                }
+            }
+            return all;
+        }
+    }
 
     /** @param health as CLUSTER SHARDS has it: online, failed or loading */
     record Member(Node node, boolean isPrimary, String health) {}

@@ -2,14 +2,12 @@ package dev.torc.console.live;
 
 import static dev.torc.nodes.NodeClient.words;
 
-import dev.torc.console.http.Bytes;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,28 +27,11 @@ final class NodeWatch implements AutoCloseable {
             "memory",
             "eviction",
             "stats",
+            "commandstats",
             "replication",
             "keyspace",
             "objectives",
             "regions");
-
-    /**
-     * An entry of TORC HOTKEYS or TORC BIGKEYS.
-     *
-     * @param name as JSON, see {@link Bytes}
-     */
-    record RankedKey(Object name, long figure) {
-        /** Returns the keys of a reply, each with one of its fields; none for an error. */
-        static List<RankedKey> all(RespValue reply, String field) throws IOException {
-            List<RankedKey> keys = new ArrayList<>();
-            for (RespValue entry : reply.isError() ? List.<RespValue>of() : reply.items()) {
-                if (entry.get("key") instanceof RespValue key && entry.get(field) instanceof RespValue figure) {
-                    keys.add(new RankedKey(Bytes.toJson(key), figure.integer()));
-                }
-            }
-            return keys;
-        }
-    }
 
     private final Node node;
 
@@ -58,6 +39,7 @@ final class NodeWatch implements AutoCloseable {
     private final ReentrantLock asking = new ReentrantLock();
 
     private @Nullable NodeClient client;
+    private @Nullable NodeAccess connectedAs;
     private volatile FadingRate operations = FadingRate.UNKNOWN;
     private volatile @Nullable Counters last;
     private volatile List<RankedKey> hotKeys = List.of();
@@ -73,30 +55,32 @@ final class NodeWatch implements AutoCloseable {
     }
 
     /** Asks the node how it is. If it does not answer, {@link #problem} says why. */
-    void look(NodeAccess access, boolean isPrimary) {
+    void look(NodeAccess access) {
         if (!asking.tryLock()) {
             return;
         }
         try {
+            if (!access.equals(connectedAs)) {
+                disconnect();
+                connectedAs = access;
+            }
             boolean wasConnected = client != null;
             // A connection that was closed says nothing about the node, but a refused new one does.
-            if (!ask(access, isPrimary) && wasConnected) {
-                ask(access, isPrimary);
+            if (!ask(access) && wasConnected) {
+                ask(access);
             }
         } finally {
             asking.unlock();
         }
     }
 
-    private boolean ask(NodeAccess access, boolean isPrimary) {
+    private boolean ask(NodeAccess access) {
         try {
             NodeClient open = client != null ? client : access.connect(node, ANSWER_MS, REPLY_MAX);
             client = open;
             open.send(INFO);
             open.send(words("LATENCY", "HISTOGRAM"));
-            if (isPrimary) {
-                open.send(words("TORC", "HOTKEYS", "COUNT", HOT_KEYS));
-            }
+            open.send(words("TORC", "HOTKEYS", "COUNT", HOT_KEYS));
             long nanos = System.nanoTime();
             RespValue info = open.answer();
             Counters now = Counters.read(nanos, info, open.receive());
@@ -105,7 +89,7 @@ final class NodeWatch implements AutoCloseable {
             operations = before == null
                     ? FadingRate.UNKNOWN
                     : operations.after((nanos - before.nanos()) / 1e9, figures.operations());
-            hotKeys = isPrimary ? RankedKey.all(open.receive(), "uses-per-second") : List.of();
+            hotKeys = RankedKey.all(node, open.receive(), "uses-per-second");
             newest = figures;
             last = now;
             problem = "";

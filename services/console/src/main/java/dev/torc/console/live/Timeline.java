@@ -1,6 +1,5 @@
 package dev.torc.console.live;
 
-import dev.torc.console.live.Members.Member;
 import dev.torc.console.live.Members.Shard;
 import dev.torc.topology.Node;
 import java.util.ArrayDeque;
@@ -18,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The last hour of all shards: their figures and their {@link Events}. It keeps each round for ten minutes, and the
- * mean of five rounds for an hour. A shard's figures are those of the node that was its primary then.
+ * mean of five rounds for an hour. A shard's figures are those of the node that was its primary then, plus the reads at
+ * its replicas.
  */
 final class Timeline {
     static final long KEPT_MS = TimeUnit.HOURS.toMillis(1);
@@ -49,12 +49,8 @@ final class Timeline {
         List<Track> tracks = follow(members);
         Map<Track, Figures> figures = new HashMap<>();
         for (int i = 0; i < tracks.size(); i++) {
-            List<Member> nodes = members.shards().get(i).nodes();
-            Figures ofPrimary = nodes.isEmpty()
-                    ? null
-                    : looks.apply(nodes.getFirst().node()).figures();
-            if (ofPrimary != null) {
-                figures.put(tracks.get(i), ofPrimary);
+            if (members.shards().get(i).figures(node -> looks.apply(node).figures()) instanceof Figures ofShard) {
+                figures.put(tracks.get(i), ofShard);
             }
         }
         beganAt = rounds.isEmpty() ? at : beganAt;
@@ -120,8 +116,12 @@ final class Timeline {
     synchronized Map<String, Object> toMap(long now, long spanMs, @Nullable Track only) {
         long from = Math.max(now - spanMs, beganAt);
         boolean isFine = rounds.isEmpty() || rounds.getFirst().at <= from;
-        List<Moment> shown = (isFine ? rounds : means)
-                .stream().filter(moment -> moment.at >= from).toList();
+        List<Moment> shown = new ArrayList<>(isFine ? rounds : means);
+        if (!isFine) { // the last point is the present, because the page shows it as a number too
+            shown.removeIf(moment -> moment.at == rounds.getLast().at);
+            shown.add(rounds.getLast());
+        }
+        shown.removeIf(moment -> moment.at < from);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("now", now);
         data.put("watchedSince", beganAt);

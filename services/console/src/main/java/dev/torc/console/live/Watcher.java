@@ -52,6 +52,10 @@ public final class Watcher implements AutoCloseable {
     private final Map<Node, NodeWatch> watches = new HashMap<>();
     private @Nullable Thread thread;
     private @Nullable Members members;
+
+    /** The login with which {@link #members} were asked. */
+    private @Nullable NodeAccess askedAs;
+
     private Timeline timeline = new Timeline();
     private List<Track> tracks = List.of();
     private volatile boolean staysAwake;
@@ -101,7 +105,7 @@ public final class Watcher implements AutoCloseable {
     }
 
     /**
-     * Returns the newest view, and keeps the watcher awake. The first request waits for the first round.
+     * Returns the newest view, and keeps the watcher awake. A request waits for the first round of a new login.
      *
      * @throws Problem if no node answers
      */
@@ -113,7 +117,7 @@ public final class Watcher implements AutoCloseable {
         }
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FIRST_ROUND_MS);
         try {
-            while (members == null && problem.isEmpty() && System.nanoTime() < deadline) {
+            while (isOutdated() && problem.isEmpty() && System.nanoTime() < deadline) {
                 wait(100);
             }
         } catch (InterruptedException e) {
@@ -123,6 +127,19 @@ public final class Watcher implements AutoCloseable {
             throw new Problem(Problem.BAD_GATEWAY, problem.isEmpty() ? "the nodes have not answered yet" : problem);
         }
         return new View(members, Map.copyOf(watches), tracks, timeline);
+    }
+
+    private boolean isOutdated() {
+        return members == null || logins.watching() instanceof NodeAccess access && !access.equals(askedAs);
+    }
+
+    /** Returns the node of a shard that has this address, or null. */
+    public @Nullable Node node(String address) throws Problem {
+        return view().members().inShards().stream()
+                .map(Members.Member::node)
+                .filter(node -> node.address().equals(address))
+                .findFirst()
+                .orElse(null);
     }
 
     private void run() {
@@ -185,7 +202,7 @@ public final class Watcher implements AutoCloseable {
             }
             for (Members.Member member : now.inShards()) {
                 NodeWatch watch = watches.computeIfAbsent(member.node(), NodeWatch::new);
-                looks.add(threads.submit(() -> watch.look(access, member.isPrimary())));
+                looks.add(threads.submit(() -> watch.look(access)));
             }
         }
         gone.forEach(NodeWatch::close);
@@ -202,7 +219,11 @@ public final class Watcher implements AutoCloseable {
         synchronized (this) {
             rounds++;
             if (rounds >= ROUNDS_FIRST) {
+                if (members != null && members.isCluster() != now.isCluster() && !access.equals(askedAs)) {
+                    timeline = new Timeline(); // the earlier login took one node for the whole
+                }
                 members = now;
+                askedAs = access;
                 tracks = timeline.add(
                         System.currentTimeMillis(),
                         now,

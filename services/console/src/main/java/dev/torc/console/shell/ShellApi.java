@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +29,11 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ShellApi {
+    private final Watcher watcher;
     private final CommandTable table;
 
     public ShellApi(Watcher watcher) {
+        this.watcher = watcher;
         this.table = new CommandTable(watcher);
     }
 
@@ -50,25 +53,27 @@ public final class ShellApi {
         if (!info.changesNothing()) {
             user.requireChanges();
         }
-        Object node = request.get("node");
-        exchange.reply(
-                200, run(user, info, words, node == null ? null : node.toString(), Exchange.flag(request, "typed")));
+        exchange.reply(200, run(user, info, words, request));
     }
 
-    private static Map<String, @Nullable Object> run(
-            User user, CommandTable.Info info, List<byte[]> words, @Nullable String at, boolean isTyped)
+    private Map<String, @Nullable Object> run(
+            User user, CommandTable.Info info, List<byte[]> words, Map<String, @Nullable Object> request)
             throws IOException {
+        String at = Objects.toString(request.get("node"), null);
+        boolean isTyped = Exchange.flag(request, "typed");
         Commands commands = user.commands();
         byte[][] sent = words.toArray(byte[][]::new);
         byte[] key = at == null ? key(commands, info, words) : null;
         RespValue reply;
         Node node;
         if (key != null && info.keepsConnection()) {
-            reply = commands.together(key, List.<byte[][]>of(sent)).getFirst();
+            reply = Exchange.flag(request, "noTouch")
+                    ? commands.together(key, List.<byte[][]>of(sent)).getFirst()
+                    : commands.asApplication(key, sent);
             node = commands.primaryOf(key);
         } else {
             node = at != null
-                    ? named(commands, at)
+                    ? named(commands, at, info)
                     : key != null
                             ? commands.currentPrimaryOf(key)
                             : commands.primaries().getFirst();
@@ -113,11 +118,15 @@ public final class ShellApi {
     }
 
     /** Only nodes of the cluster are asked, since a request must not make the console connect to other machines. */
-    private static Node named(Commands commands, String address) throws IOException {
+    private Node named(Commands commands, String address, CommandTable.Info info) throws IOException {
         for (Node node : commands.primaries()) {
             if (address.equals(node.address())) {
                 return node;
             }
+        }
+        // Activity also lists the clients of replicas, and of the nodes behind a proxy.
+        if (info.name().equals("client|kill") && watcher.node(address) instanceof Node node) {
+            return node;
         }
         throw Problem.badRequest("there is no primary " + address);
     }

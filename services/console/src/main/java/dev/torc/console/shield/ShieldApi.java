@@ -148,12 +148,13 @@ public final class ShieldApi {
         exchange.reply(200, Map.of("added", true));
     }
 
-    /** Serves {@code DELETE /v1/shield/PATTERN}. */
+    /** Serves {@code DELETE /v1/shield/PATTERN}, and the same with {@code ?pattern}. */
     public static void remove(Exchange exchange, User user) throws IOException {
-        if (exchange.length() != 3 || exchange.bytes(2).length == 0) {
+        byte[] pattern = exchange.length() == 3 ? exchange.bytes(2) : exchange.bytesOf("pattern");
+        if (pattern == null || pattern.length == 0) {
             throw Problem.badRequest("the path has no pattern (expected: /v1/shield/PATTERN, with %2F for a slash)");
         }
-        RespValue removed = change(user.commands(), "SHIELD", "REMOVE", exchange.bytes(2));
+        RespValue removed = change(user.commands(), "SHIELD", "REMOVE", pattern);
         exchange.reply(200, Map.of("removed", removed.integer() > 0));
     }
 

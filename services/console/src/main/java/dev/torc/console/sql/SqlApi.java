@@ -62,7 +62,8 @@ public final class SqlApi implements AutoCloseable {
 
     private Result run(String sql, User user, Limits limits, boolean prefersReplicas) throws IOException {
         awaitTurn();
-        try (Shards shards = new Shards(user.commands().cluster(), prefersReplicas, null)) {
+        try (Shards shards = new Shards(
+                user.commands().cluster(), prefersReplicas, user.commands().database())) {
             user.commands().allowance().take(QUERY_BYTES);
             return process.run(sql, new ShardReader(shards, limits), limits, _ -> {});
         } catch (QueryException e) {

@@ -39,26 +39,41 @@ public final class Commands {
     private final Connections connections;
     private final HeapBudget allowance;
     private final int weight;
+    private final int database;
 
     Commands(KnownNodes nodes, Connections connections, HeapBudget allowance) {
-        this(nodes, connections, allowance, TEXT_WEIGHT);
+        this(nodes, connections, allowance, TEXT_WEIGHT, 0);
     }
 
-    private Commands(KnownNodes nodes, Connections connections, HeapBudget allowance, int weight) {
+    private Commands(KnownNodes nodes, Connections connections, HeapBudget allowance, int weight, int database) {
         this.nodes = nodes;
         this.connections = connections;
         this.allowance = allowance;
         this.weight = weight;
+        this.database = database;
     }
 
     /** Returns the same for replies that are passed on as bytes, which takes less memory. */
     public Commands forBytes() {
-        return new Commands(nodes, connections, allowance, BYTES_WEIGHT);
+        return new Commands(nodes, connections, allowance, BYTES_WEIGHT, database);
+    }
+
+    /** Returns the same for another database. */
+    public Commands in(int otherDatabase) {
+        return new Commands(nodes, connections, allowance, weight, otherDatabase);
+    }
+
+    public int database() {
+        return database;
     }
 
     /** Returns what the replies are counted in. */
     public HeapBudget allowance() {
         return allowance;
+    }
+
+    KnownNodes nodes() {
+        return nodes;
     }
 
     NodeAccess access() {
@@ -86,12 +101,12 @@ public final class Commands {
 
     /** Returns the node that has a key, by the map that was asked for last. */
     public Node primaryOf(byte[] key) throws IOException {
-        return cluster().map().primary(cluster().database(), Slots.of(key));
+        return cluster().map().primary(database, Slots.of(key));
     }
 
     /** Returns the node that has a key now, for a command that does not follow MOVED. */
     public Node currentPrimaryOf(byte[] key) throws IOException {
-        return owners().primary(cluster().database(), Slots.of(key));
+        return owners().primary(database, Slots.of(key));
     }
 
     /**
@@ -104,9 +119,8 @@ public final class Commands {
     }
 
     /**
-     * Returns a string up to an index, or all of it for -1. A missing key is empty. GETRANGE only looks: the shield
-     * would take a GET for a reader's, and might answer it with an early miss. NO-TOUCH needs a right that readers
-     * lack.
+     * Returns a string up to an index, or all of it for -1. A missing key is empty. GETRANGE only looks: where NO-TOUCH
+     * is denied, the shield would take a GET for a reader's, and might answer it with an early miss.
      */
     public RespValue look(byte[] key, int last) throws IOException {
         RespValue part = together(key, List.<byte[][]>of(words("GETRANGE", key, 0, last)))
@@ -117,6 +131,22 @@ public final class Commands {
     /** Runs commands on keys of one slot, and returns their replies, which may be errors. */
     public List<RespValue> together(byte[] key, List<byte[][]> commands) throws IOException {
         return following(key, primary -> at(primary, commands));
+    }
+
+    /** Runs a command on a key without NO-TOUCH, as an application would. Its reply may be an error. */
+    public RespValue asApplication(byte[] key, byte[][] command) throws IOException {
+        return following(
+                        key,
+                        primary -> with(primary, client -> {
+                            List<RespValue> replies = client.attemptAll(
+                                    List.of(Connections.NO_TOUCH_OFF, command, Connections.NO_TOUCH_ON));
+                            if (replies.getLast().isError()
+                                    && !replies.getFirst().isError()) {
+                                client.close(); // the user's quota is used up, and the next request must not touch keys
+                            }
+                            return replies;
+                        }))
+                .get(1);
     }
 
     /**
@@ -171,7 +201,7 @@ public final class Commands {
     private List<RespValue> following(byte[] key, Work.Step<Node, List<RespValue>> step) throws IOException {
         try {
             return cluster().retry(PATIENCE, Commands::hasNotRun, map -> {
-                List<RespValue> replies = step.run(map.primary(cluster().database(), Slots.of(key)));
+                List<RespValue> replies = step.run(map.primary(database, Slots.of(key)));
                 for (RespValue reply : replies) {
                     if (reply.isError() && reply.text().startsWith("MOVED ")) {
                         throw new RefusedException("the slot", reply.text());
@@ -212,9 +242,10 @@ public final class Commands {
         return on(node, true, client -> client.attemptAll(commands));
     }
 
-    /** Runs a command on a connection of its own, since it may change the connection's state. */
+    /** Runs a command without NO-TOUCH on a connection of its own, since it may change the connection's state. */
     public RespValue alone(Node node, byte[][] command) throws IOException {
-        return on(node, false, client -> client.attempt((Object[]) command));
+        return on(node, false, client -> client.attemptAll(List.of(Connections.NO_TOUCH_OFF, command)))
+                .getLast();
     }
 
     /** Lends a connection to a node, for a dialogue that leaves it as it was. */
@@ -228,6 +259,7 @@ public final class Commands {
         NodeClient client = null;
         try {
             client = connections.take(access(), node);
+            select(client);
             client.countRepliesIn(bytes -> allowance.take(weight * bytes));
             T replies = dialogue.run(client);
             if (isKept) {
@@ -245,6 +277,14 @@ public final class Commands {
             if (client != null) {
                 client.close();
             }
+        }
+    }
+
+    private void select(NodeClient client) throws IOException {
+        try {
+            client.use(database);
+        } catch (RefusedException e) {
+            throw problem(e.error());
         }
     }
 
@@ -302,7 +342,7 @@ public final class Commands {
         String name = access().user();
         String password = access().password();
         List<byte[][]> login = password == null
-                ? List.of(words("RESET"), words("HELLO", "2"))
+                ? List.of(words("RESET"), Connections.NO_TOUCH_ON, words("HELLO", "2"))
                 : List.<byte[][]>of(name == null ? words("AUTH", password) : words("AUTH", name, password));
         if (connections.has(access(), node)) {
             try {

@@ -3,19 +3,29 @@ package dev.torc.console.users;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All users' connections to the nodes. Those that nobody uses are kept for half a minute, each for its own login. */
+/**
+ * All users' connections to the nodes. Those that nobody uses are kept for half a minute, each for its own login. They
+ * have CLIENT NO-TOUCH on, so that looking at keys changes neither the statistics nor the eviction order.
+ */
 final class Connections implements AutoCloseable {
     /** Heap that the buffers of a connection take. */
     static final int BUFFER_BYTES = 200 << 10;
+
+    static final byte[][] NO_TOUCH_ON = NodeClient.words("CLIENT", "NO-TOUCH", "ON");
+    static final byte[][] NO_TOUCH_OFF = NodeClient.words("CLIENT", "NO-TOUCH", "OFF");
 
     /** Longest wait for a reply. */
     private static final int ANSWER_MS = 10_000;
@@ -46,7 +56,13 @@ final class Connections implements AutoCloseable {
     /** The newest comes first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
+    private final Supplier<@Nullable NodeAccess> console;
     private boolean closed;
+
+    /** @param console returns the console's own login, or null if it has none yet */
+    Connections(Supplier<@Nullable NodeAccess> console) {
+        this.console = console;
+    }
 
     /**
      * Returns a connection, which goes to {@link #giveBack} or is closed. A kept one is tried first: its node may have
@@ -60,10 +76,43 @@ final class Connections implements AutoCloseable {
             closeAll(other -> other.isFor(access, node));
         }
         try {
-            return access.connect(node, ANSWER_MS, REPLY_MAX);
+            return open(access, node);
         } catch (IOException e) {
             throw e instanceof RefusedException ? e : new UnreachedException(e);
         }
+    }
+
+    private NodeClient open(NodeAccess access, Node node) throws IOException {
+        NodeClient client = access.connect(node, ANSWER_MS, REPLY_MAX);
+        try {
+            RespValue reply = client.attempt((Object[]) NO_TOUCH_ON); // Redis has it since 7.2
+            if (reply.isError() && reply.text().startsWith("NOPERM")) {
+                turnOnAsConsole(client, access);
+            }
+            return client;
+        } catch (IOException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Sets NO-TOUCH for a user with only {@code +@read}, who may not. The option outlasts the second login.
+     *
+     * @throws IOException unless the connection is the user's again
+     */
+    private void turnOnAsConsole(NodeClient client, NodeAccess user) throws IOException {
+        if (console.get() instanceof NodeAccess own && user.password() != null && !own.equals(user)) {
+            client.attemptAll(List.of(login(own), NO_TOUCH_ON));
+            client.ask((Object[]) login(user));
+        }
+    }
+
+    private static byte[][] login(NodeAccess access) {
+        return NodeClient.words(
+                "AUTH",
+                Objects.requireNonNullElse(access.user(), "default"),
+                Objects.requireNonNullElse(access.password(), ""));
     }
 
     /** Asks by HELLO, which needs no right and does not count against the user's max-requests. */

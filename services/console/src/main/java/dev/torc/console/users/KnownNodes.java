@@ -6,14 +6,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What one login has learned about the nodes: who has which slot, and who answers. Its requests share it. */
 final class KnownNodes {
+    private static final long OFFER_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final Cluster cluster;
     private final Supplier<List<Node>> watched;
     private volatile @Nullable Node answeredLast;
+    private long nextOfferNanos = System.nanoTime();
 
     /** @param watched returns further nodes of the cluster */
     KnownNodes(Cluster cluster, Supplier<List<Node>> watched) {
@@ -38,5 +42,15 @@ final class KnownNodes {
 
     void answered(Node node) {
         answeredLast = node;
+    }
+
+    /** Returns true at most once a minute, because comparing this login with the console's costs several commands. */
+    synchronized boolean isOfferDue() {
+        long now = System.nanoTime();
+        boolean isDue = now - nextOfferNanos >= 0;
+        if (isDue) {
+            nextOfferNanos = now + OFFER_PAUSE_NS;
+        }
+        return isDue;
     }
 }

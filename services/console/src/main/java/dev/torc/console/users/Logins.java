@@ -37,12 +37,16 @@ public final class Logins implements AutoCloseable {
     private static final long PENALTY_MS = 500;
     private static final long TRIAL_WAIT_S = 10;
 
+    /** What the console needs besides INFO to fill all pages. */
+    private static final List<Right> FOR_WATCHING =
+            List.of(Right.MEMBERS, Right.LATENCY, Right.HOT_KEYS, Right.LARGEST_KEYS, Right.OPERATE);
+
     private final ServerAddress seeds;
     private final NodeAccess own;
     private final boolean isReadOnly;
     private final Supplier<Trusted> trusted;
     private final Tokens tokens = new Tokens();
-    private final Connections connections = new Connections();
+    private final Connections connections = new Connections(this::watching);
     private final Semaphore trials = new Semaphore(TRIALS_MAX, true);
     private final KnownNodes ofNobody;
 
@@ -50,12 +54,13 @@ public final class Logins implements AutoCloseable {
     private final LinkedHashMap<Credentials, KnownNodes> known = new LinkedHashMap<>(16, 0.75f, true);
 
     private volatile @Nullable NodeAccess watching;
+    private int watchingRights;
     private volatile List<Node> watched = List.of();
 
     /**
      * Creates the table of users.
      *
-     * @param cluster with the console's own login; without a password it watches the nodes as the first user who may
+     * @param cluster with the console's own login; without a password it watches the nodes as the user who may see most
      * @param isReadOnly whether nobody may change anything
      */
     public Logins(Cluster cluster, boolean isReadOnly, Supplier<Trusted> trusted) {
@@ -214,10 +219,22 @@ public final class Logins implements AutoCloseable {
         return watching;
     }
 
-    /** Has the console watch the nodes as this user, if it has no login for that yet and the user may. */
+    /** Has a console without a login of its own watch the nodes as this user, if no earlier one may see as much. */
     public void offerToWatch(User user) throws IOException {
-        if (watching == null && user.may(Right.WATCH) && user.may(Right.INSPECT)) {
-            watching = user.access();
+        if (own.password() != null
+                || !user.commands().nodes().isOfferDue() && watching != null
+                || !user.may(Right.WATCH)) {
+            return;
+        }
+        int rights = 0;
+        for (Right right : FOR_WATCHING) {
+            rights += user.may(right) ? 1 : 0;
+        }
+        synchronized (this) {
+            if (watching == null || rights > watchingRights || user.access().equals(watching)) {
+                watching = user.access();
+                watchingRights = rights;
+            }
         }
     }
 

@@ -11,6 +11,10 @@ import java.io.IOException;
 public enum Right {
     /** Sees how the servers are. */
     WATCH("INFO server"),
+    /** Sees the nodes of a cluster. */
+    MEMBERS("CLUSTER SHARDS"),
+    /** Sees how long commands take. */
+    LATENCY("LATENCY HISTOGRAM ping"),
     /** Sees what others do. */
     INSPECT("SLOWLOG GET 0"),
     /** Sees which key keeps a shard busy. */
@@ -44,7 +48,7 @@ public enum Right {
         return switch (this) {
             case WATCH -> reply.type().hasBody();
             case LARGEST_KEYS -> reply.type().hasBody() && reply.text().contains("\neviction_largest_keys:");
-            case INSPECT, HOT_KEYS, SHIELD -> reply.type().hasItems();
+            case MEMBERS, LATENCY, INSPECT, HOT_KEYS, SHIELD -> reply.type().hasItems();
             case OPERATE -> reply.items().size() == 2; // a proxy gives its tenants an empty list
         };
     }

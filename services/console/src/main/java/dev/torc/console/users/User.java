@@ -20,6 +20,11 @@ public record User(Credentials credentials, boolean isReadOnly, boolean isLocal,
         return commands.access();
     }
 
+    /** Returns the same user, whose commands go to another database. */
+    public User in(int database) {
+        return new User(credentials, isReadOnly, isLocal, commands.in(database));
+    }
+
     /** Asks any node for a right. */
     public boolean may(Right right) throws IOException {
         return right.isGrantedBy(commands.askAny(right.command()));

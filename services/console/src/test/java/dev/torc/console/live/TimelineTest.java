@@ -79,7 +79,7 @@ class TimelineTest {
                         "h:2 took over from h:1, which was down.",
                         "h:1 has restarted, and is back after 6 s.");
         assertThat(column("points", "operationsPerSecond", 60, tracks.getFirst()))
-                .containsExactly(1.0, null, null, 2.0, 2.0, 2.0);
+                .containsExactly(3.0, null, null, 2.0, 3.0, 3.0);
         assertThat(column("events", "kind", 60, tracks.getLast())).isEmpty();
     }
 
@@ -124,11 +124,11 @@ class TimelineTest {
     }
 
     @Test
-    void shardsAddUpByTheirReads() {
+    void shardsAndReplicasAddUpByTheirReads() {
         rounds(1);
-        assertThat(column("points", "operationsPerSecond", 5, null)).containsExactly(31.0);
-        assertThat(column("points", "hitRatio", 5, null)).containsExactly(0.9394); // 31 of 33
-        assertThat(column("points", "p99Micros", 5, null)).containsExactly(30.0);
+        assertThat(column("points", "operationsPerSecond", 5, null)).containsExactly(73.0);
+        assertThat(column("points", "hitRatio", 5, null)).containsExactly(0.9481); // 73 of 77
+        assertThat(column("points", "p99Micros", 5, null)).containsExactly(40.0);
         assertThat(column("busiest", "id", 5, null)).containsExactly("shard-2", "shard-1");
     }
 
@@ -143,5 +143,15 @@ class TimelineTest {
         assertThat(column("points", "usedBytes", 60, null)).containsOnly(200L);
         assertThat(timeline.since(tracks.getFirst(), 0)).hasSize(300);
         assertThat(events("kind")).hasSize(500);
+    }
+
+    @Test
+    void theLastPointOfAnHourIsTheNewestRound() {
+        rounds(Timeline.ROUNDS_MAX + 7);
+        first = List.of(7, 2);
+        rounds(1);
+        assertThat(column("points", "at", 60, null).getLast()).isEqualTo(now);
+        assertThat(column("points", "operationsPerSecond", 60, null).getLast())
+                .isEqualTo(column("points", "operationsPerSecond", 1, null).getLast());
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CommandsTest {
     private static final byte[] KEY = "k".getBytes(UTF_8);
 
-    private final Connections connections = new Connections();
+    private final Connections connections = new Connections(() -> null);
 
     @AfterEach
     void closeConnections() {

@@ -3,11 +3,18 @@
 import {post} from './api.js';
 import {attempt, confirm, h, toast} from './dom.js';
 
+let isPreviewing = false;
+
 /** Asks what an action would do, shows it, and does it if that is wanted. */
 async function act(title, label, request) {
+  if (isPreviewing) {
+    return; // a redrawn button does not know that it was pressed
+  }
+  isPreviewing = true;
   const waiting = request.action === 'rebalance-by-load' ? toast('Counting the operations for 5 seconds …') : undefined;
   const preview = await attempt(() => post('v1/actions', {...request, preview: true}));
   waiting?.remove();
+  isPreviewing = false;
   if (!preview) {
     return;
   }

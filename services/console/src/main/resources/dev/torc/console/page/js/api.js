@@ -43,9 +43,29 @@ export const post = (path, body, revive) => send('POST', path, body, revive);
 export const create = (path, body) => send('PUT', path, body, exact, {'If-None-Match': '*'});
 export const remove = path => send('DELETE', path);
 
-/** Runs a command of the servers and returns its reply. */
-export async function command(...words) {
-  return (await post('v1/command', {command: words})).reply;
+/** Runs a command of the page's own in a database, and returns its reply. It does not count as a use of its key. */
+export async function command(db, ...words) {
+  return (await post(`v1/command?db=${db}`, {command: words, noTouch: true})).reply;
+}
+
+/**
+ * Returns a function that runs a request, for something that can be asked again before the reply has come. It resolves
+ * to undefined, and throws nothing, if it has been called again meanwhile.
+ */
+export function newestOnly() {
+  let calls = 0;
+  return async request => {
+    const turn = ++calls;
+    try {
+      const reply = await request();
+      return turn === calls ? reply : undefined;
+    } catch (error) {
+      if (turn === calls) {
+        throw error;
+      }
+      return undefined;
+    }
+  };
 }
 
 export function encoded(key) {
@@ -54,9 +74,9 @@ export function encoded(key) {
       : Array.from(atob(key.base64), c => `%${c.charCodeAt(0).toString(16).padStart(2, '0')}`).join('');
 }
 
-/** Address of a key, whose name may be any bytes. */
-export function keyPath(key) {
-  return `v1/keys/${encoded(key)}`;
+/** Address of a key, whose name may be any bytes. In a path, browsers would resolve the names . and .. */
+export function keyPath(key, db) {
+  return `v1/keys?db=${db}&key=${encoded(key)}`;
 }
 
 /**
@@ -64,8 +84,8 @@ export function keyPath(key) {
  *
  * @param key the key that commands are about; empty for keys in general
  */
-export async function sessionFor(key = '') {
-  const session = await get(`v1/session?commands=${encoded(key)}`);
+export async function sessionFor(key = '', db = 0) {
+  const session = await get(`v1/session?db=${db}&commands=${encoded(key)}`);
   return {...session, may: name => session.commands.includes(name)};
 }
 

@@ -1,7 +1,7 @@
 // The frame around the pages: navigation, login, colours.
 
 import {post, remove, sessionFor} from './api.js';
-import {attempt, h, show} from './dom.js';
+import {attempt, h, hasEdits, mayDiscardEdits, show} from './dom.js';
 import {overview} from './overview.js';
 import {keys} from './keys.js';
 import {memory} from './memory.js';
@@ -80,7 +80,7 @@ function frame() {
       session && isReader() && h('span', {class: 'badge'}, 'read only'),
       h('button', {class: 'icon', title: THEMES[theme()], 'aria-label': 'Colours', onclick: nextTheme},
           {auto: '◐', light: '☀', dark: '☾'}[theme()]),
-      session && h('button', {class: 'icon wide', title: 'Switch user', onclick: () => login()},
+      session && h('button', {class: 'icon wide', title: 'Switch user', onclick: async () => await mayDiscardEdits() && login()},
           session.user));
 }
 
@@ -150,7 +150,7 @@ async function start() {
     } else {
       frame();
       show(main, h('div', {class: 'card problem'},
-          h('h1', {}, 'The servers do not answer'), h('p', {}, error.message),
+          h('h1', {}, error.status === 403 ? 'Access is denied' : 'The servers cannot be asked'), h('p', {}, error.message),
           h('button', {class: 'main', onclick: start}, 'Try again')));
     }
   }
@@ -160,7 +160,14 @@ document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault(); // the address's fragment names the page, and has to stay
   main.focus();
 });
-window.addEventListener('hashchange', open);
-window.addEventListener('torc-login', () => session && login('Your session has expired.'));
+window.addEventListener('hashchange', async event => {
+  if (!hasEdits() || await mayDiscardEdits()) {
+    open();
+  } else {
+    history.pushState(null, '', event.oldURL);
+  }
+});
+window.addEventListener('beforeunload', event => hasEdits() && event.preventDefault());
+window.addEventListener('torc-login', () => session && login('Your session has ended.'));
 paint();
 start();

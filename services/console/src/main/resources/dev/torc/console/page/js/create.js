@@ -1,7 +1,7 @@
 // The dialog for a new key of any type.
 
 import {create, keyPath} from './api.js';
-import {h, show, toast} from './dom.js';
+import {h, keyPage, show, text, toast, typedSeconds} from './dom.js';
 
 /** The servers' name for the type of JSON documents. */
 export const DOCUMENT = 'ReJSON-RL';
@@ -44,12 +44,12 @@ function elements(columns) {
 }
 
 /** Asks for a key, creates it, and opens it. A key that exists is never replaced. */
-export function newKey(session, name = '') {
+export function newKey(session, db, name = '') {
   const key = h('input', {name: 'key', value: name, required: true, autocomplete: 'off', spellcheck: 'false'});
   const type = h('select', {name: 'type', onchange: drawValue},
       allowedTypes(session).map(([id, about]) => h('option', {value: id}, about.name)));
   const area = h('textarea', {name: 'value', rows: 6, spellcheck: 'false'});
-  const ttl = h('input', {name: 'ttl', inputmode: 'decimal', placeholder: 'never', autocomplete: 'off'});
+  const ttl = h('input', {name: 'ttl', placeholder: 'never; or 90, 15m, 2h, 10d', autocomplete: 'off'});
   const tags = h('input', {name: 'tags', placeholder: 'none; separate them by commas', autocomplete: 'off'});
   const content = h('div');
   const error = h('p', {class: 'error', role: 'alert'});
@@ -81,20 +81,21 @@ export function newKey(session, name = '') {
   async function submit(event) {
     event.preventDefault();
     try {
-      await create(keyPath(key.value), {
-        ...typed(), ttl: ttl.value.trim() || undefined, tags: tags.value.split(',').map(tag => tag.trim()).filter(Boolean)});
+      await create(keyPath(key.value, db), {
+        ...typed(), ttl: ttl.value.trim() ? typedSeconds(ttl.value.trim()) : undefined,
+        tags: tags.value.split(',').map(tag => tag.trim()).filter(Boolean)});
     } catch (failure) {
       error.textContent = failure.message;
       return;
     }
     dialog.close();
-    toast(`${key.value} is created`);
-    location.hash = `#/keys/${encodeURIComponent(key.value)}`;
+    toast(`${text(key.value)} is created`);
+    location.hash = keyPage(key.value, db);
   }
 
   const dialog = h('dialog', {class: 'sheet', 'aria-label': 'New key', onclose: () => dialog.remove()},
       h('form', {onsubmit: submit},
-          h('h2', {}, 'New key'),
+          h('h2', {}, db > 0 ? `New key in database ${db}` : 'New key'),
           h('div', {class: 'body create'},
               h('div', {class: 'pair'}, h('label', {}, 'Name', key), h('label', {}, 'Type', type)),
               content,

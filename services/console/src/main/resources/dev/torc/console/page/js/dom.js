@@ -2,13 +2,37 @@
 
 const SVG = 'http://www.w3.org/2000/svg';
 
+/** Makes a handler that returns a promise ignore its event until the promise has settled. */
+function oneAtATime(handler) {
+  let isBusy = false;
+  return event => {
+    if (isBusy) {
+      event.preventDefault();
+      return;
+    }
+    const result = handler(event);
+    if (result instanceof Promise) {
+      isBusy = true;
+      result.finally(() => { isBusy = false; });
+    }
+  };
+}
+
+// The second click of a double click would hit whichever button the first one has moved under the pointer.
+document.addEventListener('click', event => {
+  if (event.detail > 1 && event.target.closest('button')) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}, true);
+
 function fill(element, properties, children) {
   for (const [name, value] of Object.entries(properties ?? {})) {
     if (value === undefined || value === null || value === false) {
       continue;
     }
     if (name.startsWith('on')) {
-      element.addEventListener(name.slice(2), value);
+      element.addEventListener(name.slice(2), ['onclick', 'onsubmit'].includes(name) ? oneAtATime(value) : value);
     } else if (name === 'style') {
       for (const [property, setting] of Object.entries(value)) {
         element.style.setProperty(property, setting);
@@ -40,15 +64,18 @@ export function show(parent, ...children) {
   parent.replaceChildren(...children.flat(Infinity).filter(child => child));
 }
 
-/** Like show, for content that is drawn again and again: the keyboard's focus and the scroll positions stay. */
+/** Like show, for content that is drawn again and again: open menus, the focus and the scroll positions stay. */
 export function redraw(parent, ...children) {
   const identity = control => control.ariaLabel ?? control.textContent;
   const focused = parent.contains(document.activeElement) ? identity(document.activeElement) : undefined;
+  const opened = [...parent.querySelectorAll('details[open] > summary')].map(identity);
   const positions = [...parent.querySelectorAll('.scroll')].map(area => [area.scrollLeft, area.scrollTop]);
   show(parent, children);
   parent.querySelectorAll('.scroll').forEach((area, i) => area.scrollTo(...positions[i] ?? [0, 0]));
-  [...parent.querySelectorAll('a, button, summary')].find(control => identity(control) === focused)
-      ?.focus({preventScroll: true});
+  const menus = [...parent.querySelectorAll('summary')].filter(summary => opened.includes(identity(summary)));
+  menus.forEach(summary => { summary.parentNode.open = true; });
+  const same = [...parent.querySelectorAll('a, button, summary')].find(control => identity(control) === focused);
+  (same ?? (focused === undefined ? undefined : menus[0]))?.focus({preventScroll: true});
 }
 
 // ---- numbers and names for people
@@ -104,23 +131,68 @@ export function duration(seconds) {
   return `${whole} ${unit}${rest ? ` ${rest} ${steps[at + 1][1]}` : ''}`;
 }
 
-/** Text for a string of the API, which is {"base64": ...} if it is no UTF-8. */
-export function text(value) {
-  if (value !== null && typeof value === 'object' && 'base64' in value) {
-    return Array.from(atob(value.base64), c => c >= ' ' && c <= '~' ? c : `\\x${c.charCodeAt(0).toString(16).padStart(2, '0')}`)
-        .join('');
+/** Returns the seconds of a typed time, such as 90, 1.5h or 10d. */
+export function typedSeconds(typed) {
+  const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(s|m|min|h|d)?$/.exec(typed) ?? [];
+  const seconds = Number(amount) * {s: 1, m: 60, min: 60, h: 3600, d: 86400}[unit ?? 's'];
+  if (!(seconds >= 0.001)) {
+    throw new Error(`${typed} (expected: 0.001 seconds or more, a time such as 15m, 2h or 10d, or empty for no expiry)`);
   }
-  return String(value);
+  return seconds;
+}
+
+/** Matches what cannot be seen, or be told from a space. */
+const INVISIBLE = /(?! )[\p{C}\p{Z}]/gu;
+
+/** Matches text that is empty, has a space at an end, or could be taken for an escaped one. */
+const AMBIGUOUS = /^$|^\s|\s$|^"(?:| .*|.* |.*\\.*)"$/;
+
+const ESCAPED = {'\n': '\\n', '\r': '\\r', '\t': '\\t'};
+const hexByte = byte => `\\x${byte.toString(16).padStart(2, '0')}`;
+
+/**
+ * Text for a string of the API, which is {"base64": ...} if it is no UTF-8. A string that would look like another is
+ * quoted and escaped, so that it can be typed as in redis-cli.
+ */
+export function text(value) {
+  const source = isBinary(value) ? atob(value.base64) : String(value);
+  if (!isBinary(value) && source.search(INVISIBLE) < 0 && !AMBIGUOUS.test(source)) {
+    return source;
+  }
+  const inner = source.replace(/["\\]/g, '\\$&');
+  return `"${isBinary(value)
+      ? inner.replace(/[^ -~]/g, c => ESCAPED[c] ?? hexByte(c.charCodeAt(0)))
+      : inner.replace(INVISIBLE, c => ESCAPED[c] ?? Array.from(new TextEncoder().encode(c), hexByte).join(''))}"`;
+}
+
+/** Like text, for a place that shows the line breaks within a value as such. */
+export function textOfLines(value) {
+  const oneLine = !isBinary(value) && value.replaceAll('\n', ' ');
+  return oneLine && text(oneLine) === oneLine ? value : text(value);
 }
 
 export function isBinary(value) {
   return value !== null && typeof value === 'object' && 'base64' in value;
 }
 
-/** Link to the page of a key. */
-export function keyLink(key) {
-  const name = typeof key === 'string' ? encodeURIComponent(key) : `base64=${encodeURIComponent(key.base64)}`;
-  return h('a', {class: 'key', href: `#/keys/${name}`}, text(key));
+/** Whether two strings of the API have the same bytes. */
+export function isSame(one, other) {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
+
+/** Address of the page of a key. */
+export function keyPage(key, db = 0) {
+  const name = key && !isBinary(key) ? encodeURIComponent(key) : `base64=${encodeURIComponent(key.base64 ?? '')}`;
+  return `#/keys/${db ? `db=${db}/` : ''}${name}`;
+}
+
+export function keyLink(key, db = 0) {
+  return h('a', {class: 'key', href: keyPage(key, db)}, text(key));
+}
+
+/** Like keyLink, among the keys of several databases. */
+export function keyOfAnyDatabase({key, db}) {
+  return [keyLink(key, db), db > 0 && h('span', {class: 'muted'}, ` in database ${db}`)];
 }
 
 // ---- small parts that several pages use
@@ -165,4 +237,14 @@ export function confirm(title, body, label, isDangerous = false) {
     document.body.append(dialog);
     dialog.showModal();
   });
+}
+
+/** Whether the page has typed text that is not saved, outside a form. Such fields have the attribute data-edited. */
+export function hasEdits(except) {
+  return [...document.querySelectorAll('main [data-edited]')].some(field => !except?.contains(field));
+}
+
+/** Asks before such text is lost. Returns a promise of true or false. */
+export async function mayDiscardEdits(except) {
+  return !hasEdits(except) || confirm('Discard your edits?', h('p', {}, 'What you have typed is not saved.'), 'Discard', true);
 }

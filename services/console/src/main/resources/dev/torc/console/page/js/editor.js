@@ -42,6 +42,7 @@ export function editor(original, properties) {
         Array(breaks(now.slice(head, now.length - tail))).fill(usual),
         ends.slice(breaks(shown.slice(0, shown.length - tail))));
     shown = now;
+    area.toggleAttribute('data-edited', now !== first && !area.readOnly);
   }
 
   area.addEventListener('input', follow);

@@ -12,7 +12,7 @@ const WITHOUT_CURVE = {
   few_reads: ['There are too few reads to tell.', 'A server needs about a thousand reads in the last minutes.'],
   few_keys: ['The sample has too few keys to tell.', 'It grows within a minute if the rate of requests allows that.'],
   learning: ['The sample is still learning.', 'Many reads find keys that were stored before it began.'],
-  off: ['Keys are not sampled.', 'CONFIG SET hit-curve yes turns the sample on.'],
+  off: ['Keys are not sampled.', 'The setting hit-curve turns the sample on.'],
   unknown: ['No server has an estimate.', ''],
 };
 
@@ -76,7 +76,7 @@ function causes(curve) {
   return [
     h('header', {}, h('h2', {}, 'Why reads miss'),
         h('span', {class: 'muted'}, `${share(1 - curve.hits / curve.reads)} of all reads`)),
-    misses === 0 ? h('p', {class: 'muted'}, 'No read has missed.') : CAUSES.map(([cause, name, meaning]) =>
+    misses === 0 ? h('p', {class: 'muted'}, 'No sampled read has missed.') : CAUSES.map(([cause, name, meaning]) =>
       h('div', {class: `cause ${cause}`},
           h('b', {}, name), h('span', {}, share(curve.misses[cause] / misses)),
           h('div', {class: 'meter'}, h('span', {style: {width: `${100 * curve.misses[cause] / misses}%`}})),
@@ -97,11 +97,10 @@ function compression() {
     show(result, h('p', {class: 'muted'}, 'Sampling keys and training a dictionary …'));
     try {
       const savings = await get('v1/compression');
-      const advice = savings.enabled ? '' : ' To turn it on, send CONFIG SET compression yes to each node.';
       show(result, h('p', {class: 'sentence'}, savings.summary), savings.kinds.length === 0 ? [] : [
         table(['Kind of key', 'Keys', 'Values', 'Compressed', 'Ratio'], [...savings.kinds, savings.total].map(row)),
-        h('small', {}, savings.basis + advice),
-      ]);
+        h('small', {}, savings.basis),
+      ], savings.advice && h('p', {class: 'advice'}, savings.advice));
     } catch (error) {
       show(result, h('div', {class: 'notice bad'}, error.message));
     }

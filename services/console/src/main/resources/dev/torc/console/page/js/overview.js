@@ -2,7 +2,7 @@
 
 import {get, repeat} from './api.js';
 import {ring} from './ring.js';
-import {bytes, duration, h, keyLink, micros, number, percent, plural, redraw, show} from './dom.js';
+import {bytes, duration, h, keyOfAnyDatabase, micros, number, percent, plural, redraw, show} from './dom.js';
 import {actionsOf, balance, canBalance, operations} from './actions.js';
 import {remedies} from './remedies.js';
 import {sourceFigures, sourceNotices} from './sources.js';
@@ -35,9 +35,6 @@ export function overview(page, session) {
       show(parts.news, h('div', {class: 'notice bad'}, h('div', {},
           h('strong', {}, 'No new data: '), `${error.message}. The page keeps trying.`)));
       return;
-    }
-    if (page.contains(document.activeElement) && document.activeElement.closest('details[open]')) {
-      return; // somebody chooses from a menu
     }
     redraw(parts.news, past.notices(), news(state, session));
     show(parts.objectives, objectives(state));
@@ -83,7 +80,7 @@ function news(state, session) {
     if (down.length && !state.states) { // otherwise the advice names them
       notices.push(h('div', {class: 'notice bad'}, h('div', {},
           h('strong', {}, `${shard.id}: ${down.map(node => node.address).join(', ')} ${down.length === 1 ? 'does' : 'do'} not answer. `),
-          down[0].role === 'primary' ? 'A replica takes over within seconds, if there is one.' : 'The other nodes keep serving.')));
+          down[0].role === 'primary' && 'Writes fail until the primary is back, or a replica is promoted.')));
     }
   }
   return notices;
@@ -99,7 +96,7 @@ function adviceNotice({level, text}) {
 /** What helps a shard that stands out. */
 function helpFor(shard, state, session) {
   if (shard.hotter && shard.busiestKey) {
-    return h('button', {class: 'main', onclick: () => remedies(shard.busiestKey.key, shard.nodes[0].address)},
+    return h('button', {class: 'main', onclick: () => remedies(shard.busiestKey)},
         'What helps …');
   }
   return canBalance(state, session) && h('button', {class: 'main', onclick: balance}, 'Balance the load …');
@@ -113,10 +110,10 @@ function hotNotice(shard, state, session) {
       Number.isFinite(times) && times < 1000
           ? `It has ${times.toFixed(1)} times the load of the others. ` : 'It has nearly all of the load. ',
       key
-          ? h('span', {}, 'The cause: ', keyLink(key.key),
+          ? h('span', {}, 'The cause: ', keyOfAnyDatabase(key),
               `, with ${percent(key.part)} of its recent operations.`)
           : shard.hasHiddenCause ? 'One key is the cause. Your user may not see which (TORC HOTKEYS).'
-              : 'Many keys are used there.'),
+              : 'No single key is known to cause it.'),
   helpFor(shard, state, session));
 }
 

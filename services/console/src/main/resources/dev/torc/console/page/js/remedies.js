@@ -2,7 +2,7 @@
 
 import {balance, canBalance} from './actions.js';
 import {command, get, sessionFor} from './api.js';
-import {attempt, confirm, h, isBinary, percent, plural, text, toast} from './dom.js';
+import {attempt, confirm, h, isBinary, isSame, percent, plural, text, toast} from './dom.js';
 
 const PROXY_BYTES_MAX = 16 << 10;
 const COPY_BYTES_MAX = 64 << 10;
@@ -36,8 +36,8 @@ function neighbours({state, session, part}) {
           && h('button', {type: 'button', class: 'main', onclick: closing(balance)}, 'Balance the load …'));
 }
 
-function proxy({node, length}) {
-  return !(length > PROXY_BYTES_MAX) && remedy('Let a proxy answer', 'a new address for applications',
+function proxy({db, node, length}) {
+  return db === 0 && !(length > PROXY_BYTES_MAX) && remedy('Let a proxy answer', 'a new address for applications',
       ['It answers GET of hot keys from its own memory, so the shard sees hardly any:', h('br'),
         code(`torc proxy --server ${node} --hot-keys 200`)],
       'one more hop for other requests. A value can be stale for up to a second.');
@@ -58,16 +58,16 @@ function replicas({shard}) {
       'a client may not see its own last write.');
 }
 
-function copies({key, state, session, length, hasCopies}) {
+function copies({key, db, state, session, length, hasCopies}) {
   const time = h('select', {'aria-label': 'How long the copies are kept'},
       [['an hour', 1], ['a day', 24], ['a week', 168], ['a year', 8760]].map(([name, hours]) =>
         h('option', {value: hours * 3600, selected: hours === 24}, `for ${name}`)));
   const spread = seconds => attempt(async () => {
-    const count = await command('TORC', 'SPREAD', key, 'FOR', seconds);
+    const count = await command(db, 'TORC', 'SPREAD', key, 'FOR', seconds);
     toast(count ? `${text(key)} has ${plural(count, 'copy', 'copies')} now, ${time.selectedOptions[0].text}` : 'The copies expire within 2 seconds');
   });
   const may = session.may('TORC');
-  return state.cluster && !(length > COPY_BYTES_MAX) && remedy('Make copies on all shards', 'a code change',
+  return state.cluster && db === 0 && !(length > COPY_BYTES_MAX) && remedy('Make copies on all shards', 'a code change',
       [hasCopies && h('strong', {}, 'It has copies now. '), 'They help only when the application reads one of ',
         code(`{0}hot:${text(key)}`), ' to ', code(`{7}hot:${text(key)}`), ' at random, and the key itself if that is missing.'],
       'a copy can be stale for up to 2 seconds.',
@@ -80,20 +80,21 @@ function copies({key, state, session, length, hasCopies}) {
 /**
  * Shows what helps with a hot key. It leaves out what cannot work for the key's type and size, or in this cluster.
  *
- * @param node address of the node that has the key
+ * @param hot has the key, its db, and the address of a node that has it
  */
-export async function remedies(key, node) {
+export async function remedies(hot) {
+  const {key, db, node} = hot;
   const found = await attempt(() => Promise.all([
-    get('v1/cluster'), sessionFor(key), quietly('TYPE', key), quietly('STRLEN', key),
-    !isBinary(key) && quietly('EXISTS', `{0}hot:${key}`)]));
+    get('v1/cluster'), sessionFor(key, db), quietly(db, 'TYPE', key), quietly(db, 'STRLEN', key),
+    !isBinary(key) && quietly(db, 'EXISTS', `{0}hot:${key}`)]));
   if (!found) {
     return;
   }
   const [state, session, type, stringLength, copy] = found;
   const shard = state.shards.find(other => other.nodes.some(({address}) => address === node));
-  const part = shard?.busiestKey && text(shard.busiestKey.key) === text(key) ? shard.busiestKey.part : undefined;
+  const part = shard?.busiestKey?.db === db && isSame(shard.busiestKey.key, key) ? shard.busiestKey.part : undefined;
   const length = [undefined, 'string', 'none'].includes(type) ? stringLength : Infinity;
-  const facts = {key, node, state, session, shard, part, length, hasCopies: copy === 1};
+  const facts = {key, db, node, state, session, shard, part, length, hasCopies: copy === 1};
   const order = part > BALANCED_PART
       ? [proxy, nearCache, replicas, copies, neighbours] : [neighbours, proxy, nearCache, replicas, copies];
   await confirm(`What helps with ${text(key)}`, [

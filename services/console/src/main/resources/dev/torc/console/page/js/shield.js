@@ -1,6 +1,6 @@
 // Where the shield would help, and what its rules have saved.
 
-import {encoded, get, post, remove, repeat} from './api.js';
+import {encoded, get, newestOnly, post, remove, repeat} from './api.js';
 import {attempt, confirm, duration, h, number, percent, plural, redraw, show, text, toast} from './dom.js';
 
 const USUAL_WITHIN_MS = 2000;
@@ -32,6 +32,10 @@ function figures(kind) {
   return [code(kind.pattern), [kind.estimated && '≈ ', number(kind.loads)], waste(kind.duplicateLoads), waste(kind.lateSets)];
 }
 
+function windowOf(rule) {
+  return duration(rule.windowMs / 1000) + (rule.adaptive ? '' : rule.strict ? ', strict' : ', fixed');
+}
+
 function introduction() {
   return card('What the shield does', undefined,
       h('p', {}, 'A rule protects matching keys from cache stampedes and stale values, with no change to your application. '
@@ -42,13 +46,14 @@ function introduction() {
 
 export function shield(page) {
   let mayChange;
+  const newest = newestOnly();
   const problems = h('div', {class: 'news'});
   const cards = h('div', {class: 'grid'});
   show(page, problems, cards);
 
   function suggestions(data) {
     const none = data.loads === 0
-        ? 'No SET has followed a miss yet, apart from shielded keys. Run your application, and look again.'
+        ? 'No SET is known to have followed a miss, apart from shielded keys. Run your application, and look again.'
         : `Nothing to suggest after ${plural(data.loads, 'load')} of keys without a rule. `
           + 'A rule would gain nothing: where one is safe, duplicate loads and races are rare. '
           + 'This covers only clients that read at a primary, not at replicas or with local-reads.';
@@ -63,7 +68,8 @@ export function shield(page) {
 
   function rules(data) {
     return card('Rules', mayChange && h('button', {class: 'plain small', onclick: () => add({})}, 'New rule …'),
-        data.rules.length === 0 ? h('p', {class: 'muted'}, 'No key is shielded.') : table([
+        data.rules.length === 0 ? h('p', {class: 'muted'},
+            data.problems.length === 0 ? 'No key is shielded.' : 'The nodes that have answered have no rule.') : table([
           'Keys', 'Window', ['Loads', 'Readers that got a miss'],
           ['Saved loads', 'Readers that waited, and got the value of another client\'s load'],
           ['Early refreshes', 'Readers that loaded a key before it expired, while all others got the value'],
@@ -72,7 +78,7 @@ export function shield(page) {
           ['Slow loads', 'Loads that took longer than the window'],
           ['Wasted waits', 'Readers that waited, and still had to load'], '',
         ], data.rules.map(rule => [
-          code(rule.pattern), [duration(rule.windowMs / 1000), !rule.adaptive && (rule.strict ? ', strict' : ', fixed')],
+          code(rule.pattern), windowOf(rule),
           ...[rule.loads, rule.savedLoads, rule.earlyRefreshes, rule.droppedSets, rule.provisionalSets, rule.slowLoads,
             rule.vainWaits].map(number),
           rule.source === 'setting' ? h('span', {class: 'muted'}, 'from the settings')
@@ -87,7 +93,8 @@ export function shield(page) {
   }
 
   async function add({pattern = '', withinMs = USUAL_WITHIN_MS, strict = false, command}) {
-    const keys = h('input', {name: 'pattern', value: pattern, required: true, placeholder: 'product:*', spellcheck: 'false'});
+    const keys = h('input', {name: 'pattern', value: pattern, required: true, pattern: '.*\\S.*', placeholder: 'product:*',
+      spellcheck: 'false'});
     const within = h('input', {name: 'within', type: 'number', min: 10, max: 600000, placeholder: 'automatic',
       value: withinMs === USUAL_WITHIN_MS ? '' : withinMs});
     const isStrict = h('input', {name: 'strict', type: 'checkbox', checked: strict});
@@ -98,18 +105,28 @@ export function shield(page) {
         h('p', {class: 'muted'}, 'A reader of these keys may get an early miss or wait, and a late SET is dropped. '
             + 'So the pattern must cover no session, lock or counter.'),
         command && h('pre', {}, command));
-    if (await confirm('Shield these keys?', form, 'Shield') && await attempt(() =>
-      post('v1/shield', {pattern: keys.value, withinMs: within.valueAsNumber || undefined, strict: isStrict.checked}))) {
-      toast(`${keys.value} is shielded`);
-      await load();
+    if (!await confirm('Shield these keys?', form, 'Shield')) {
+      return;
     }
+    const rule = {pattern: keys.value.trim(), withinMs: within.valueAsNumber || undefined, strict: isStrict.checked};
+    await attempt(async () => {
+      const old = (await get('v1/shield')).rules.find(other => other.pattern === rule.pattern);
+      if (!old || await confirm('Replace the rule?',
+          h('p', {}, code(rule.pattern), ` has a rule already. Its window is ${windowOf(old)}.`), 'Replace', true)) {
+        await post('v1/shield', rule);
+        toast(old ? `The rule ${text(rule.pattern)} is replaced` : `${text(rule.pattern)} is shielded`);
+        await load();
+      }
+    });
   }
 
   async function drop(rule) {
     const name = text(rule.pattern);
-    if (await confirm('Remove this rule?', h('p', {}, `The keys ${name} then behave as in Redis.`), 'Remove', true)
-        && await attempt(() => remove(`v1/shield/${encoded(rule.pattern)}`))) {
-      toast(`The rule ${name} is removed`);
+    const reply = await confirm('Remove this rule?',
+        h('p', {}, `The keys ${name} then behave as in Redis, unless another rule covers them.`), 'Remove', true)
+        && await attempt(() => remove(`v1/shield?pattern=${encoded(rule.pattern)}`));
+    if (reply) {
+      toast(`The rule ${name} ${reply.removed ? 'is removed' : 'was gone already'}`);
       await load();
     }
   }
@@ -117,9 +134,11 @@ export function shield(page) {
   async function load() {
     let data;
     try {
-      data = await get(mayChange === undefined ? 'v1/shield?rights' : 'v1/shield');
+      data = await newest(() => get(mayChange === undefined ? 'v1/shield?rights' : 'v1/shield'));
     } catch (error) {
       show(problems, h('div', {class: 'notice bad'}, error.message));
+    }
+    if (!data) {
       return;
     }
     mayChange ??= data.mayChange;

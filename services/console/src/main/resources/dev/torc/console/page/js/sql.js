@@ -1,9 +1,10 @@
 // SQL over the keys.
 
 import {post} from './api.js';
-import {duration, h, keyLink, plural, show} from './dom.js';
+import {duration, h, keyLink, plural, show, text} from './dom.js';
 
 const CELL_LENGTH_MAX = 500;
+const TIMEOUTS = [[60, '1 minute'], [300, '5 minutes']];
 
 /** A number of a result as it was written. JavaScript would round long ones, and show 1.10 as 1.1. */
 class Digits extends String {}
@@ -12,7 +13,7 @@ function withDigits(_, value, context) {
   return typeof value === 'number' ? new Digits((context?.source ?? String(value)).replace(/\.0$/, '')) : value;
 }
 const EXAMPLES = [
-  ['Which prefix uses most memory?',
+  ['Memory by the part before the first colon',
     'select prefix(key) as prefix, count(*) as keys, sum(bytes) as bytes\nfrom keys\ngroup by 1\norder by 3 desc'],
   ['Which keys are largest?', 'select key, type, bytes, ttl\nfrom keys\norder by bytes desc\nlimit 20'],
   ['What never expires?',
@@ -44,6 +45,7 @@ function workspace() {
       }
     }});
   const replicas = h('input', {type: 'checkbox'});
+  const timeout = h('select', {}, TIMEOUTS.map(([seconds, name]) => h('option', {value: seconds}, name)));
   const status = h('span', {class: 'muted', role: 'status'}, 'Ctrl+Enter runs the query.');
   const output = h('div', {class: 'result'});
   let isRunning = false;
@@ -57,7 +59,8 @@ function workspace() {
     show(output);
     const start = performance.now();
     try {
-      const result = await post('v1/sql', {query: before + editor.value, replicas: replicas.checked}, withDigits);
+      const result = await post('v1/sql',
+          {query: before + editor.value, replicas: replicas.checked, timeout: Number(timeout.value)}, withDigits);
       const count = result.rows.length;
       status.textContent = `${plural(count, 'row')} in ${duration((performance.now() - start) / 1000)}`;
       show(output,
@@ -76,7 +79,8 @@ function workspace() {
           h('div', {class: 'line'},
               h('button', {class: 'main', onclick: () => run()}, 'Run'),
               h('button', {class: 'plain', onclick: () => run('explain plan for ')}, 'Explain'),
-              h('label', {}, replicas, 'Read from replicas'), h('span', {class: 'space'}), status),
+              h('label', {}, replicas, 'Prefer a cluster’s replicas'), h('label', {}, 'Timeout ', timeout),
+              h('span', {class: 'space'}), status),
           output),
       guide(query => {
         editor.value = query;
@@ -89,9 +93,11 @@ function guide(choose) {
       h('h2', {}, 'Examples'),
       EXAMPLES.map(([name, query]) => h('button', {class: 'plain', onclick: () => choose(query)}, name)),
       h('h2', {}, 'The table keys'),
+      h('p', {}, 'It has a row for each key of database 0.'),
       h('dl', {}, Object.entries(COLUMNS).map(([name, meaning]) => [h('dt', {}, name), h('dd', {}, meaning)])),
       h('h2', {}, 'Patterns as tables'),
-      h('p', {}, h('code', {}, '"user:*"'), ' has a row for each hash or JSON object that matches, and a column for each field.'));
+      h('p', {}, h('code', {}, '"user:*"'), ' has a row for each hash or JSON object that matches, and a column for each field ',
+          'of the first 1,000.'));
 }
 
 function table({columns, rows}) {
@@ -106,9 +112,9 @@ function cell(value, column) {
   if (value === null || value === '') {
     return h('em', {class: 'muted'}, value === null ? 'null' : 'empty');
   }
-  const text = String(value);
-  if (column.toLowerCase() === 'key') {
-    return keyLink(text);
+  const whole = String(value);
+  if (column.toLowerCase() === 'key' && !whole.includes('\ufffd')) { // SQL has replaced the bytes of a binary name
+    return keyLink(whole);
   }
-  return text.length > CELL_LENGTH_MAX ? `${text.slice(0, CELL_LENGTH_MAX)} …` : text;
+  return whole.length > CELL_LENGTH_MAX ? `${text(whole.slice(0, CELL_LENGTH_MAX))} …` : text(whole);
 }

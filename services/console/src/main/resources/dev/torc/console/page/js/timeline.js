@@ -127,7 +127,7 @@ export function timeline(shardColor) {
       drawing.draw({x, y: {unit: chart.unit}, series, marks, empty: chart.empty ?? 'No answer'});
     }
     redraw(events, h('h2', {}, 'Events'), past.events.length === 0
-        ? h('p', {class: 'muted'}, `Nothing has happened since ${clock(Math.max(start, past.watchedSince))}. `,
+        ? h('p', {class: 'muted'}, `No event since ${clock(Math.max(start, past.watchedSince))}. `,
             'Failovers, restarts and slots that move appear here, and as marks in the charts.')
         : h('ol', {class: 'scroll'}, past.events.toReversed().map(event => h('li', {'data-kind': event.kind},
             h('div', {}, swatch(KINDS[event.kind].color), h('strong', {}, title(event)), h('time', {}, clock(event.at))),

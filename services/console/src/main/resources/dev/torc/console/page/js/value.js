@@ -2,7 +2,7 @@
 
 import {get, keyPath, remove, sessionFor} from './api.js';
 import {documentView} from './document.js';
-import {attempt, bytes, confirm, duration, h, isBinary, plural, show, text, toast} from './dom.js';
+import {attempt, bytes, confirm, duration, h, isBinary, mayDiscardEdits, plural, show, text, textOfLines, toast} from './dom.js';
 import {editor, formattedJson, isJson} from './editor.js';
 import {addNew, counted, removeElement, setElement, setField, setScore, setString, setTtl} from './edits.js';
 import {jsonTree} from './json.js';
@@ -11,28 +11,61 @@ import {DOCUMENT, TYPES} from './create.js';
 const COUNT = 100;
 const UNCHANGED = 'Nothing was edited';
 
-export async function value(parent, key) {
+/** Number of characters that are shown with their escapes. */
+const ESCAPED_MAX = 4096;
+
+/**
+ * Shows a key.
+ *
+ * @param at {key, db}
+ * @param seen is told the key's description each time it is read, or undefined once the key is gone
+ */
+export async function value(parent, at, seen) {
+  const {key, db} = at;
+  const back = h('a', {class: 'back', href: '#/keys'}, '← All keys');
+  const name = h('h2', {class: 'key-name'}, text(key));
   let data;
   let may;
   try {
-    [data, {may}] = await Promise.all([get(`${keyPath(key)}?count=${COUNT}`), sessionFor(key)]);
+    [data, {may}] = await Promise.all([get(`${keyPath(key, db)}&count=${COUNT}`), sessionFor(key, db)]);
   } catch (error) {
-    show(parent, h('a', {class: 'back', href: '#/keys'}, '← All keys'), h('h2', {class: 'key-name'}, text(key)),
-        h('p', {class: 'muted'}, error.status === 404 ? 'This key no longer exists.' : error.message));
+    if (error.status === 404) {
+      seen(undefined);
+    }
+    show(parent, back, name, h('p', {class: 'muted'}, error.status === 404 ? 'There is no such key.' : error.message));
     return;
   }
-  const again = () => value(parent, key);
+  seen(data);
   const isWritable = may(TYPES[data.type]?.command);
 
-  /** Runs a function of edits.js, says so, and shows the new value. After an error, what was typed stays. */
-  const change = (edit, ...words) => attempt(async () => {
-    await edit(...words);
-    toast(`${text(key)} is changed`);
-    await again();
+  /**
+   * Runs a function of edits.js, says so, and shows the new value. After an error, what was typed stays.
+   *
+   * @param form has the text that this saves. Text elsewhere would be lost, so it needs a confirmation
+   */
+  const change = (form, edit, ...words) => attempt(async () => {
+    if (await mayDiscardEdits(form)) {
+      await edit(at, ...words);
+      parent.querySelectorAll('[data-edited]').forEach(field => field.removeAttribute('data-edited'));
+      toast(`${text(key)} is changed`);
+      await value(parent, at, seen);
+    }
   });
+
+  async function deleteKey() {
+    const reply = await confirm('Delete this key?', h('p', {class: 'key'}, text(key)), 'Delete', true)
+        && await attempt(() => remove(keyPath(key, db)));
+    if (reply) {
+      toast(`${text(key)} ${reply.deleted ? 'is deleted' : 'was gone already'}`);
+      seen(undefined);
+      show(parent);
+      location.hash = '#/keys';
+    }
+  }
 
   const about = [
     h('span', {class: 'badge'}, data.type),
+    db > 0 && `database ${db}`,
     data.length !== undefined && data.type !== 'string' && plural(data.length, 'element'),
     data.bytes !== undefined && `${bytes(data.bytes)} of memory`,
     !may('PEXPIRE') && (data.ttl === undefined ? 'never expires' : `expires in ${duration(data.ttl)}`),
@@ -40,62 +73,57 @@ export async function value(parent, key) {
   ].filter(Boolean);
   const seconds = data.ttl === undefined ? '' : String(Math.ceil(data.ttl));
   const ttl = h('input', {
-    'aria-label': 'Seconds to live', inputmode: 'decimal', size: 8,
+    'aria-label': 'Seconds to live', title: 'Seconds, or a time such as 15m, 2h or 10d', inputmode: 'decimal', size: 8,
     value: seconds, placeholder: 'never',
   });
-  const tag = h('input', {'aria-label': 'New tag', size: 10, placeholder: 'tag'});
+  const tag = h('input', {'aria-label': 'New tag', size: 10, placeholder: 'tag', required: true, pattern: '.*\\S.*'});
+  const view = (page, offset) => (VIEWS[page.type] ?? unknown)(page, at, isWritable, change, offset);
   show(parent,
-      h('a', {class: 'back', href: '#/keys'}, '← All keys'),
-      h('header', {}, h('h2', {class: 'key-name'}, text(key)),
-          may('UNLINK') && h('button', {class: 'danger small', onclick: async () => {
-            if (await confirm('Delete this key?', h('p', {}, text(key)), 'Delete', true)
-                && await attempt(() => remove(keyPath(key)))) {
-              toast(`${text(key)} is deleted`);
-              location.hash = '#/keys';
-            }
-          }}, 'Delete')),
+      back,
+      h('header', {}, name, may('UNLINK') && h('button', {class: 'danger small', onclick: deleteKey}, 'Delete')),
       h('p', {class: 'about'}, about.map(part => h('span', {}, part))),
       h('div', {class: 'line'},
-          may('PEXPIRE') && h('form', {onsubmit: event => {
-            event.preventDefault();
-            if (ttl.value.trim() === seconds) {
-              toast(UNCHANGED);
-            } else {
-              change(setTtl, key, ttl.value.trim());
-            }
-          }}, h('label', {}, 'Expires in ', ttl, ' s'),
-          data.ttl > 120 && h('span', {class: 'muted'}, `= ${duration(data.ttl)}`),
-          h('button', {class: 'plain'}, 'Set')),
-          may('TAG') && h('form', {onsubmit: event => {
-            event.preventDefault();
-            if (tag.value.trim()) {
-              change(counted, 'TAG', key, tag.value.trim());
-            }
-          }}, tag, h('button', {class: 'plain'}, 'Add tag'))),
-      (VIEWS[data.type] ?? unknown)(data, key, isWritable, change),
-      data.next && moreButton(parent, data, key, isWritable, change));
+          may('PEXPIRE') && form({}, own => submit(ttl.value.trim(), seconds, now => change(own, setTtl, now)),
+              h('label', {}, 'Expires in ', ttl, ' s'),
+              data.ttl > 120 && h('span', {class: 'muted'}, `= ${duration(data.ttl)}`),
+              h('button', {class: 'plain'}, 'Set')),
+          may('TAG') && form({}, own => change(own, counted, 'TAG', tag.value.trim()),
+              tag, h('button', {class: 'plain'}, 'Add tag'))),
+      view(data),
+      moreButton(parent, data, at, view));
 }
 
-function moreButton(parent, data, key, isWritable, change) {
-  const button = h('button', {class: 'plain more', onclick: async () => {
-    const page = await attempt(() => get(`${keyPath(key)}?count=${COUNT}&from=${encodeURIComponent(data.next)}`));
-    if (page) {
-      const offset = parent.querySelectorAll('tbody tr').length;
-      const rows = VIEWS[page.type](page, key, isWritable, change, offset).querySelectorAll('tbody tr');
-      parent.querySelector('tbody').append(...rows);
-      button.replaceWith(page.next ? moreButton(parent, page, key, isWritable, change) : h('span'));
+/** @param action gets the form when it is submitted */
+function form(properties, action, ...children) {
+  return h('form', {...properties, onsubmit: event => {
+    event.preventDefault();
+    return action(event.target);
+  }}, children);
+}
+
+function moreButton(parent, data, at, view) {
+  const button = data.next && h('button', {class: 'plain more', onclick: () => attempt(async () => {
+    const page = await get(`${keyPath(at.key, at.db)}&count=${COUNT}&from=${encodeURIComponent(data.next)}`);
+    if (page.type !== data.type) {
+      throw new Error('the key has another type now: open it again');
     }
-  }}, 'Show more');
+    if (button.isConnected) {
+      const body = parent.querySelector('tbody');
+      body.append(...view(page, body.rows.length).querySelectorAll('tbody tr'));
+      button.replaceWith(moreButton(parent, page, at, view) ?? '');
+    }
+  })}, 'Show more');
   return button;
 }
 
 const VIEWS = {
   [DOCUMENT]: documentView,
 
-  string(data, key, isWritable, change) {
+  string(data, at, isWritable, change) {
+    const download = words => h('a', {href: `${keyPath(at.key, at.db)}&raw`}, words);
     if (isBinary(data.value)) {
       return [h('p', {class: 'muted'}, `${plural(data.length, 'byte that is', 'bytes that are')} not text. `,
-          h('a', {href: `${keyPath(key)}?raw`}, 'Download them')), h('pre', {class: 'hex'}, hex(data.value))];
+          download('Download them')), h('pre', {class: 'hex'}, hex(data.value))];
     }
     const pretty = formattedJson(data.value);
     const field = editor(data.value, {
@@ -109,74 +137,71 @@ const VIEWS = {
         toast('This is no longer valid JSON', 'failed');
       }
     };
-    return h('form', {class: 'edit', onsubmit: event => {
-      event.preventDefault();
-      submit(field, data.value, now => change(setString, key, data.value, now));
-    }}, isJson(data.value) && [jsonTree(data.value), h('h3', {}, isWritable ? 'Edit the text' : 'Raw')],
-    field.area,
-    h('div', {class: 'line'},
-        isWritable && !data.cut && h('button', {class: 'main'}, 'Save'),
-        pretty && h('button', {type: 'button', class: 'plain', onclick: format}, 'Format JSON'),
-        data.cut && h('span', {class: 'muted'}, `The first megabyte of ${bytes(data.length)}. `,
-            h('a', {href: `${keyPath(key)}?raw`}, 'Download all'))));
+    const hasHidden = data.value !== '' && !data.cut && textOfLines(data.value) !== data.value;
+    return form({class: 'edit'}, own => submit(field.content(), data.value, now => change(own, setString, data.value, now)),
+        isJson(data.value) && [jsonTree(data.value), h('h3', {}, isWritable ? 'Edit the text' : 'Raw')],
+        field.area,
+        h('div', {class: 'line'},
+            isWritable && !data.cut && h('button', {class: 'main'}, 'Save'),
+            pretty && h('button', {type: 'button', class: 'plain', onclick: format}, 'Format JSON'),
+            data.cut && h('span', {class: 'muted'},
+                `This text is too large to edit here. It has ${bytes(data.length)}, of which the first 1 MB is shown. `,
+                download('Download all'))),
+        hasHidden && [h('h3', {}, 'With its invisible characters'),
+          h('p', {class: 'key escaped'}, text(data.value.slice(0, ESCAPED_MAX)), data.value.length > ESCAPED_MAX && ' …')]);
   },
 
-  hash(data, key, isWritable, change) {
+  hash(data, at, isWritable, change) {
     const pairs = Array.isArray(data.value) ? data.value : Object.entries(data.value);
     return table(['Field', 'Value'], pairs.map(([field, content]) => [
       text(field),
-      cell(content, isWritable && (now => change(setField, key, field, content, now))),
-      isWritable && drop(() => change(counted, 'HDEL', key, field)),
-    ]), isWritable && add(['field', 'value'], (field, content) => change(addNew, 'HSETNX', key, field, content)));
+      cell(content, isWritable && ((own, now) => change(own, setField, field, content, now))),
+      isWritable && drop(row => change(row, counted, 'HDEL', field)),
+    ]), isWritable && add(['field', 'value'], (own, field, content) => change(own, addNew, 'HSETNX', field, content)));
   },
 
-  list(data, key, isWritable, change, offset = 0) {
+  list(data, at, isWritable, change, offset = 0) {
     return table(['#', 'Element'], data.value.map((item, i) => [
-      String(offset + i), cell(item, isWritable && (now => change(setElement, key, offset + i, item, now))),
-      isWritable && drop(() => change(removeElement, key, offset + i, item)),
-    ]), isWritable && add(['element'], item => change(counted, 'RPUSHX', key, item)));
+      String(offset + i), cell(item, isWritable && ((own, now) => change(own, setElement, offset + i, item, now))),
+      isWritable && drop(row => change(row, removeElement, offset + i, item)),
+    ]), isWritable && add(['element'], (own, item) => change(own, counted, 'RPUSHX', item)));
   },
 
-  set(data, key, isWritable, change) {
+  set(data, at, isWritable, change) {
     return table(['Member'], data.value.map(member => [
-      text(member), isWritable && drop(() => change(counted, 'SREM', key, member)),
-    ]), isWritable && add(['member'], member => change(addNew, 'SADD', key, member)));
+      text(member), isWritable && drop(row => change(row, counted, 'SREM', member)),
+    ]), isWritable && add(['member'], (own, member) => change(own, addNew, 'SADD', member)));
   },
 
-  zset(data, key, isWritable, change) {
+  zset(data, at, isWritable, change) {
     return table(['Member', 'Score'], data.value.map(({member, score}) => [
-      text(member), cell(String(score), isWritable && (now => change(setScore, key, member, score, now))),
-      isWritable && drop(() => change(counted, 'ZREM', key, member)),
-    ]), isWritable && add(['member', 'score'], (member, score) => change(addNew, 'ZADD', key, 'NX', score, member)));
+      text(member), cell(String(score), isWritable && ((own, now) => change(own, setScore, member, score, now))),
+      isWritable && drop(row => change(row, counted, 'ZREM', member)),
+    ]), isWritable && add(['member', 'score'], (own, member, score) => change(own, addNew, 'ZADD', 'NX', score, member)));
   },
 
-  stream(data, key, isWritable, change) {
+  stream(data, at, isWritable, change) {
     return table(['Entry', 'Fields'], data.value.map(({id, fields}) => [
-      id, h('dl', {}, fields.map(([name, content]) => [h('dt', {}, text(name)), h('dd', {}, text(content))])),
-      isWritable && drop(() => change(counted, 'XDEL', key, id)),
-    ]), isWritable && add(['field', 'value'], (field, content) =>
-      change(counted, 'XADD', key, 'NOMKSTREAM', '*', field, content)));
+      id, h('dl', {}, fields.map(([name, content]) => [h('dt', {}, text(name)), h('dd', {}, textOfLines(content))])),
+      isWritable && drop(row => change(row, counted, 'XDEL', id)),
+    ]), isWritable && add(['field', 'value'], (own, field, content) =>
+      change(own, counted, 'XADD', 'NOMKSTREAM', '*', field, content)));
   },
 };
 
-function submit(field, was, save) {
-  const now = field.content();
-  if (now === was) {
-    toast(UNCHANGED);
-  } else {
-    save(now);
-  }
+function submit(now, was, save) {
+  return now === was ? toast(UNCHANGED) : save(now);
 }
 
 function unknown({description}) {
   return h('p', {class: 'muted'}, description && `This is ${description}. `, 'Only the servers know how to read this type.');
 }
 
-function table(names, rows, form) {
+function table(names, rows, adding) {
   return h('div', {}, h('div', {class: 'scroll'}, h('table', {class: 'list values'},
       h('thead', {}, h('tr', {}, names.map(name => h('th', {}, name)), h('th', {}))),
       h('tbody', {}, rows.map(row => h('tr', {}, row.map(content => h('td', {}, content))))))),
-  form);
+  adding);
 }
 
 function cell(content, save) {
@@ -186,39 +211,39 @@ function cell(content, save) {
 
 /** Text that becomes a field when it is chosen. */
 function editable(content, save) {
-  const shown = text(content);
+  const shown = content === '' ? h('em', {}, 'empty') : textOfLines(content);
   if (!save || isBinary(content)) {
     return shown;
   }
   const button = h('button', {class: 'cell', title: 'Change', onclick: () => {
-    const field = editor(shown, {rows: Math.min(8, shown.split('\n').length), 'aria-label': 'New value',
+    const field = editor(content, {rows: Math.min(8, content.split('\n').length), 'aria-label': 'New value',
       onkeydown: event => {
         if (event.key === 'Escape') {
-          form.replaceWith(button);
+          own.replaceWith(button);
           button.focus();
         } else if (event.key === 'Enter' && !event.shiftKey) {
           event.preventDefault();
-          submit(field, shown, save);
+          own.requestSubmit();
         }
       }});
-    const form = h('span', {class: 'line'}, field.area,
-        h('button', {class: 'main small', onclick: () => submit(field, shown, save)}, 'Save'));
-    button.replaceWith(form);
+    const own = form({class: 'line'}, () => submit(field.content(), content, now => save(own, now)),
+        field.area, h('button', {class: 'main small'}, 'Save'));
+    button.replaceWith(own);
     field.area.focus();
-  }}, shown === '' ? h('em', {}, 'empty') : shown);
+  }}, shown);
   return button;
 }
 
 function drop(action) {
-  return h('button', {class: 'drop', title: 'Remove', 'aria-label': 'Remove', onclick: action}, '×');
+  return h('button', {class: 'drop', title: 'Remove', 'aria-label': 'Remove',
+    onclick: event => action(event.target.closest('tr'))}, '×');
 }
 
 function add(names, action) {
-  const inputs = names.map(name => h('input', {placeholder: `new ${name}`, 'aria-label': `New ${name}`}));
-  return h('form', {class: 'line add', onsubmit: event => {
-    event.preventDefault();
-    action(...inputs.map(input => input.value));
-  }}, inputs, h('button', {class: 'plain'}, 'Add'));
+  const inputs = names.map(name => h('input', {placeholder: `new ${name}`, 'aria-label': `New ${name}`,
+    oninput: event => event.target.toggleAttribute('data-edited', event.target.value !== '')}));
+  return form({class: 'line add'}, own => action(own, ...inputs.map(input => input.value)),
+      inputs, h('button', {class: 'plain'}, 'Add'));
 }
 
 function hex(content) {

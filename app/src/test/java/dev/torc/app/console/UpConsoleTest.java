@@ -1,0 +1,117 @@
+package dev.torc.app.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.torc.app.Main;
+import dev.torc.app.process.Lifeline;
+import dev.torc.console.ConsoleServer;
+import dev.torc.nodes.NodeAccess;
+import dev.torc.peers.FreePort;
+import dev.torc.peers.Nightly;
+import dev.torc.peers.OnLinux;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console in Chromium, in front of three machines of {@code torc up}. */
+@Nightly
+@OnLinux
+@SuppressWarnings("NullAway.Init")
+class UpConsoleTest {
+    private static final String HOST = "127.0.0.1";
+    private static final String PASSWORD = "of-applications";
+
+    private final List<Integer> ports =
+            Stream.generate(FreePort::forUpWithSentinel).limit(3).toList();
+    private final List<Process> machines = new ArrayList<>();
+
+    @TempDir
+    private Path home;
+
+    @AfterEach
+    void stop() {
+        machines.forEach(UpConsoleTest::kill);
+    }
+
+    private static void kill(Process machine) {
+        List<ProcessHandle> children = machine.descendants().toList();
+        machine.destroyForcibly().onExit().join();
+        children.forEach(ProcessHandle::destroyForcibly);
+        children.forEach(child -> child.onExit().join());
+    }
+
+    @Test
+    void theTourWorksAtANodeAndAtThePortForApplications() throws Exception {
+        start();
+        NodeAccess application = new NodeAccess(PASSWORD, null);
+        Node entry = application.node(HOST, ports.getFirst());
+        try (Browser browser = new Browser(home.resolve("profile"));
+                ConsoleServer ofPort = Consoles.of(entry.address());
+                ConsoleServer ofNode = Consoles.of(HOST + ":" + (entry.port() + 1))) {
+            browser.open(Consoles.url(ofPort));
+            Consoles.logIn(browser, "", PASSWORD);
+            new Tour(browser, Consoles.url(ofPort), application, entry).ofTorc("");
+
+            Consoles.open(browser, Consoles.url(ofNode), "", ".login");
+            Consoles.logIn(
+                    browser,
+                    "",
+                    Files.readString(data(entry.port()).resolve("admin-password"))
+                            .strip());
+            new Tour(browser, Consoles.url(ofNode), application, entry).ofTorc("starts by itself");
+
+            Consoles.open(browser, Consoles.url(ofNode), "overview", ".health");
+            kill(machines.get(1));
+            browser.awaitText(".health.unwell", "at risk");
+            kill(machines.get(2));
+            browser.awaitText(".advice.bad", "The managers do not answer");
+        }
+    }
+
+    private Path data(int port) {
+        return home.resolve("data-" + port);
+    }
+
+    private void start() throws IOException {
+        Path secret = Files.writeString(home.resolve("secret"), "a-secret-of-the-machines");
+        Path password = Files.writeString(home.resolve("password"), PASSWORD);
+        for (int port : ports) {
+            ProcessBuilder up = new ProcessBuilder(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:TieredStopAtLevel=1",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    Main.class.getName(),
+                    "up",
+                    "--peers=" + ports.stream().map(peer -> HOST + ":" + peer).collect(Collectors.joining(",")),
+                    "--port=" + port,
+                    "--admin-port=0",
+                    "--memory=1gb",
+                    "--dir=" + data(port),
+                    "--secret-file=" + secret,
+                    "--password-file=" + password,
+                    "--proxy=bind " + HOST,
+                    "--proxy=sentinel-port 0");
+            machines.add(Lifeline.attach(up)
+                    .redirectErrorStream(true)
+                    .redirectOutput(home.resolve(port + ".log").toFile())
+                    .start());
+        }
+        for (int port : ports) {
+            await().atMost(Duration.ofMinutes(3))
+                    .failFast(() -> !machines.stream().allMatch(Process::isAlive))
+                    .untilAsserted(() ->
+                            assertThat(home.resolve(port + ".log")).content().contains("Ready at"));
+        }
+    }
+}
