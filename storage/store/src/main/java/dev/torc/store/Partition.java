@@ -61,6 +61,8 @@ public final class Partition extends PartitionCounters {
         WRITE,
         /** A command asks about the key (TTL, TYPE, EXISTS). Counts as hit or miss, not as a use. */
         INSPECT,
+        /** A tool reads the key (CLIENT NO-TOUCH). It finds what {@link #READ} finds, and counts like {@link #PEEK}. */
+        LOOK,
         /** Counts neither as hit or miss nor as a use. */
         PEEK,
         /**
@@ -350,7 +352,7 @@ public final class Partition extends PartitionCounters {
         }
         WaitingPatterns patterns = keyspace.patterns();
         if (patterns != null
-                && (access == Access.READ || access == Access.INSPECT)
+                && (access == Access.READ || access == Access.INSPECT || access == Access.LOOK)
                 && patterns.outdates(this, db, key, nowMs)) {
             return 0;
         }

@@ -780,8 +780,9 @@ public final class Call implements Arguments {
 
     private static Partition.Access withoutTouch(Partition.Access access) {
         return switch (access) {
-            case READ, INSPECT, WRITE -> Partition.Access.PEEK;
-            case PEEK, OBSERVE -> access;
+            case READ, INSPECT -> Partition.Access.LOOK;
+            case WRITE -> Partition.Access.PEEK;
+            case LOOK, PEEK, OBSERVE -> access;
         };
     }
 }
