@@ -46,6 +46,17 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals><goal>test-jar</goal></goals>
+            <!-- Also where no test is compiled: the others' dependency on it has to be found. -->
+            <configuration>
+              <skip>false</skip>
+              <archive combine.self="override"/>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

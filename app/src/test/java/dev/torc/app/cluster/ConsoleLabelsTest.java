@@ -189,8 +189,9 @@ class ConsoleLabelsTest {
         LocalServers.ask(primary, "RPUSH", "lonely", "element");
 
         open("keys", ".found a.key");
-        browser.until("document.querySelector('.tree .row')");
-        assertThat(texts(".tree p")).contains("1 key");
+        browser.type(".search input", "lone*");
+        browser.press("Find");
+        browser.awaitText(".found header", "1 key matches");
         open("keys/lonely", ".about");
         assertThat(texts(".about span")).contains("1 element");
     }

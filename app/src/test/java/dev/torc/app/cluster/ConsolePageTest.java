@@ -239,10 +239,10 @@ class ConsolePageTest {
 
     @Test
     void aShardFailsOverByAButtonThatSaysWhatHappens() throws Exception {
-        ask("{a}", "SET", "left:{a}", "1");
-        ask("{b}", "SET", "right:{b}", "1");
+        ask("{a}", "MSET", "left:1{a}", "1", "left:2{a}", "1");
+        ask("{b}", "MSET", "right:1{b}", "1", "right:2{b}", "1");
         browser.open(page("keys"));
-        browser.until("document.querySelector('.tree .row')");
+        browser.until("document.querySelector('.prefixes td')");
         browser.open(page("overview"));
         String before = primaryAddress();
         browser.click("tr[data-shard=shard-1] .menu button");
@@ -265,8 +265,10 @@ class ConsolePageTest {
         browser.until("/shard-2[0-9.,]+\\/s/.test(document.querySelector('.tip:not([hidden])')?.textContent)");
 
         browser.open(page("keys"));
-        browser.until("document.querySelector('.tree .row')");
-        assertThat(browser.texts(".tree .name")).as("the kinds of both shards").contains("left:", "right:");
+        browser.until("document.querySelector('.prefixes td')");
+        assertThat(browser.texts(".prefixes .name"))
+                .as("the kinds of both shards")
+                .contains("left:", "right:");
     }
 
     @Test

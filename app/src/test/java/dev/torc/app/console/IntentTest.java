@@ -11,7 +11,9 @@ import dev.torc.peers.RedisServer;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.RunningServer;
 import dev.torc.topology.Node;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,6 +122,31 @@ class IntentTest {
         ask("SET", "text", "line\n");
         open("keys/text", ".about");
         assertThat(browser.texts(".escaped")).isEqualTo("\"line\\n\"");
+    }
+
+    @Test
+    void aPrefixListsItsKeysAlsoInAnotherDatabaseAndFromJavasSerializer() throws Exception {
+        try (NodeClient client = LocalServers.ACCESS.connect(node)) {
+            client.use(5);
+            for (int i = 10; i < 40; i++) {
+                ByteArrayOutputStream name = new ByteArrayOutputStream();
+                try (ObjectOutputStream serializer = new ObjectOutputStream(name)) {
+                    serializer.writeObject("cart:" + i);
+                }
+                client.ask("SET", name.toByteArray(), "x".repeat(500));
+                client.ask("MSET", "page:" + i, "v", "page:1" + i, "v");
+            }
+        }
+        open("keys", ".prefixes td");
+        assertThat(browser.texts(".prefixes td")).startsWith("cart:*|5|30|").contains("page:*|5|60|");
+        browser.click(".prefixes .name");
+        browser.awaitText(".found header", "30 keys match");
+        browser.press("Keys");
+        assertThat(browser.texts(".prefixes .name")).startsWith("page:*");
+
+        browser.click(".found a.key");
+        browser.awaitText(".about", "database 5");
+        assertThat(browser.texts(".key-name")).isEqualTo("\"\\xac\\xed\\x00\\x05t\\x00\\x07cart:10\"");
     }
 
     @Test

@@ -110,6 +110,8 @@ public record Tour(
     private void lookWithoutTrace(String advice) throws Exception {
         String before = readCounters();
         open("keys", ".found a.key");
+        browser.awaitText(".prefixes .name", "tour:");
+        assertThat(browser.texts(".notice")).isEmpty();
         open("keys/tour%3A1", ".values");
         open("keys/tour%3A1missing", ".key-name");
         open("memory", "[aria-label=Compression]");

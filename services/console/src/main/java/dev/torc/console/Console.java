@@ -17,6 +17,7 @@ import dev.torc.console.http.HeapBudget;
 import dev.torc.console.http.PageFiles;
 import dev.torc.console.http.Problem;
 import dev.torc.console.keys.KeysApi;
+import dev.torc.console.keys.PrefixesApi;
 import dev.torc.console.live.CompressionApi;
 import dev.torc.console.live.LiveApi;
 import dev.torc.console.live.MemoryApi;
@@ -132,7 +133,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.get("keys", KeysApi::get),
                         Route.of("PUT", "keys", CHANGES, VALUE_BODY, KeysApi::put),
                         Route.of("DELETE", "keys", CHANGES, 0, KeysApi::delete),
-                        Route.get("prefixes", KeysApi::prefixes),
+                        Route.get("prefixes", new PrefixesApi(watcher)::serve),
                         Route.of("POST", "invalidate", CHANGES_UNLESS_PREVIEW, TEXT_BODY, KeysApi::invalidate),
                         Route.get("commands", shell::commands),
                         Route.of("POST", "command", AS_ITS_COMMAND, VALUE_BODY, shell::run),

@@ -8,7 +8,6 @@ import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -157,81 +156,19 @@ class ApiTest {
     }
 
     @Test
-    void prefixesAreEstimatedFromASample() throws Exception {
-        for (int i = 0; i < 400; i++) {
-            console.ask("SET", "user:" + i + (i % 2 == 0 ? ":cart" : ":name"), "x".repeat(i % 2 == 0 ? 1_000 : 10));
+    void prefixesCoverAllDatabasesAndOnlyWhatTheUserMayRead() throws Exception {
+        for (int i = 0; i < 30; i++) {
+            console.ask("SET", "user:" + i, "v");
+            map(console.send("PUT", "/v1/keys/queue:" + i + "?db=5", "x".repeat(1_000)));
         }
-        console.ask("SET", "page:home", "x");
-        Map<?, ?> found = console.get("/v1/prefixes?samples=2000");
-        assertThat(found.get("keys")).isEqualTo(401L);
-        Map<?, ?> users = (Map<?, ?>) ((List<?>) found.get("groups")).getFirst();
-        assertThat(users.get("name")).isEqualTo("user:*:");
-        assertThat(users.get("pattern")).isEqualTo("user:*:*");
-        Map<?, ?> carts = (Map<?, ?>) ((List<?>) users.get("children")).getFirst();
-        assertThat(carts.get("pattern")).isEqualTo("user:*:cart");
-        assertThat((Long) carts.get("keys")).isBetween(120L, 280L);
-    }
+        assertThat(console.get("/v1/prefixes").get("prefixes").toString())
+                .containsSubsequence("prefix=queue:*, database=5, keys=30,", "prefix=user:*, database=0, keys=30,");
 
-    @Test
-    void prefixesOfAFewKeysAreExact() throws Exception {
-        List<String> names =
-                List.of("ant", "bee", "cat", "dog", "elk", "fox", "gnu", "hen", "jay", "koi", "owl", "pig");
-        for (String name : names) {
-            console.ask("MSET", name + ":1", "v", name + ":2", "v");
-        }
-        assertThat(kinds("").values()).hasSize(12).allSatisfy(kind -> {
-            assertThat(kind.get("keys")).isEqualTo(2L);
-            assertThat(kind.get("estimated")).isEqualTo(false);
-        });
-    }
-
-    @Test
-    void aLargeKeyAmongManyIsCountedOnceAlsoIfNoCommandHasNamedIt() throws Exception {
-        console.ask(
-                "EVAL",
-                "for i = 1, 8000 do redis.call('SET', 'user:' .. i, 'v') end"
-                        + " redis.call('SET', 'video', string.rep('x', 6 * 2^20)) return 'done'",
-                "0");
-        Map<Object, Map<?, ?>> kinds = kinds("?samples=500");
-        assertThat(kinds).containsOnlyKeys("video", "user:");
-        assertThat(kinds.get("video")).satisfies(video -> {
-            assertThat(video.get("keys")).isEqualTo(1L);
-            assertThat((Long) video.get("bytes")).isBetween(6L << 20, 7L << 20);
-            assertThat(video.get("estimated")).isEqualTo(false);
-        });
-        assertThat(kinds.get("user:")).satisfies(users -> {
-            assertThat(users.get("keys")).isEqualTo(8_000L);
-            assertThat(users.get("estimated")).isEqualTo(true);
-        });
-    }
-
-    @Test
-    void manyNamesBecomeOneKindButALargeKeyKeepsItsOwn() throws Exception {
-        console.ask("EVAL", "for i = 1, 999 do redis.call('SET', 'k' .. i, 'v') end return 'done'", "0");
-        console.ask("SET", "video:a", "x".repeat(100_000));
-        Map<Object, Map<?, ?>> kinds = kinds("?samples=900");
-        assertThat(kinds).containsOnlyKeys("video:a", "*");
-        assertThat(kinds.get("*")).extracting(kind -> (Object) kind.get("keys")).isEqualTo(999L);
-    }
-
-    @Test
-    void anEstimateIsOfAKindAndNeverOfOneKey() throws Exception {
-        for (char name = 'a'; name <= 'z'; name++) {
-            console.ask("MSET", name + ":1", "v", name + ":2", "v");
-        }
-        assertThat(kinds("?samples=20").values()).isNotEmpty().allSatisfy(kind -> {
-            assertThat(String.valueOf(kind.get("pattern"))).matches("[a-z]:\\*");
-            assertThat(kind.get("children")).isNull();
-        });
-    }
-
-    /** Returns the kinds of keys at the top, by name. */
-    private Map<Object, Map<?, ?>> kinds(String query) throws Exception {
-        Map<Object, Map<?, ?>> kinds = new HashMap<>();
-        for (Object kind : (List<?>) console.get("/v1/prefixes" + query).get("groups")) {
-            kinds.put(((Map<?, ?>) kind).get("name"), (Map<?, ?>) kind);
-        }
-        return kinds;
+        console.setUser("ann", "~user:* +@read");
+        assertThat(map(console.as(RunningConsole.basic("ann", "secret"), "GET", "/v1/prefixes", ""))
+                        .toString())
+                .contains("prefix=user:*, database=0, keys=30,")
+                .doesNotContain("queue");
     }
 
     @Test

@@ -37,7 +37,11 @@ class RedisTest {
             });
             map(console.json("PUT", "/v1/keys/h", "{\"value\": {\"f\": \"v\"}, \"ttl\": 100}"));
             assertThat(console.get("/v1/keys/h").get("value")).isEqualTo(Map.of("f", "v"));
-            assertThat(console.get("/v1/prefixes").get("keys")).isEqualTo(1L);
+            assertThat(console.get("/v1/prefixes").toString()).contains("database=0, keys=1,", "estimated=false");
+            console.ask(
+                    "EVAL", "redis.call('SELECT', 5) for i = 1, 8000 do redis.call('SET', 'job:' .. i, 'v') end", "0");
+            assertThat(console.get("/v1/prefixes").toString())
+                    .contains("prefix=job:*, database=5, keys=8000,", "estimated=true");
             assertThat(console.get("/v1/activity").get("problems")).isEqualTo(List.of());
         }
     }

@@ -96,7 +96,7 @@ class TrueFiguresTest {
         console.get("/v1/compression");
         map(console.json("POST", "/v1/command", "{\"command\": [\"STRLEN\", \"page\"], \"noTouch\": true}"));
         for (int i = 0; i < 20; i++) {
-            for (String path : List.of("/v1/keys", "/v1/keys/page", "/v1/keys/page?raw")) {
+            for (String path : List.of("/v1/keys", "/v1/prefixes", "/v1/keys/page", "/v1/keys/page?raw")) {
                 assertThat(console.send("GET", path, "").statusCode()).isEqualTo(200);
                 assertThat(console.as(basic("reader", "secret"), "GET", path, "")
                                 .statusCode())
@@ -134,6 +134,7 @@ class TrueFiguresTest {
             assertThat(String.valueOf(shard.get("busiestKey"))).contains("key=hot");
             assertThat(operations(((List<?>) console.get("/v1/history").get("points")).getLast()))
                     .isGreaterThan(500);
+            assertThat(console.get("/v1/prefixes").toString()).containsPattern("hits=[1-9]");
             assertThat(console.get("/v1/activity").get("hotKeys").toString()).contains("key=hot", replica.address());
         });
     }

@@ -7,7 +7,7 @@ final class Glob {
     private Glob() {}
 
     /** Returns a pattern's part that matches exactly this text. */
-    static String quoted(String text) {
+    private static String quoted(String text) {
         return text.replaceAll("([\\\\*?\\[\\]])", "\\\\$1");
     }
 

@@ -23,15 +23,12 @@ import org.jspecify.annotations.Nullable;
  * PUT    /v1/keys/{key}     a new value: bytes, or JSON with ttl and tags; "If-None-Match: *" only creates
  * DELETE /v1/keys/{key}     all three take ?key in place of the path, where browsers would resolve "." and ".."
  * GET    /v1/keys           ?prefix or ?match, and ?type: keys by name; ?exact also looks a name up
- * GET    /v1/prefixes       kinds of keys, with estimated memory
  * POST   /v1/invalidate     many keys, by prefix, pattern or tag; "preview" only counts
  * </pre>
  */
 public final class KeysApi {
     private static final int COUNT = 100;
     private static final int COUNT_MAX = 1_000;
-    private static final int SAMPLES = 2_000;
-    private static final int SAMPLES_MAX = 50_000;
 
     private KeysApi() {}
 
@@ -142,18 +139,6 @@ public final class KeysApi {
             case List<?> list -> Bytes.allFromJson(list, "a tag");
             default -> throw Problem.badRequest("tags (expected: a list of strings)");
         };
-    }
-
-    /** Serves {@code /v1/prefixes}. */
-    public static void prefixes(Exchange exchange, User user) throws IOException {
-        String separator = exchange.text("separator", ":");
-        if (separator.length() != 1) {
-            throw Problem.badRequest("separator=" + separator + " (expected: one character)");
-        }
-        exchange.reply(
-                200,
-                new Prefixes(user.commands())
-                        .look(exchange.number("samples", SAMPLES, SAMPLES_MAX), separator.charAt(0)));
     }
 
     /** Serves {@code /v1/invalidate}. */

@@ -28,6 +28,9 @@ final class Activity {
     private static final int SHOWN_MAX = 200;
     private static final int A_NODE = 50;
 
+    /** The default of slowlog-max-len. All entries are read, because those of monitors are dropped. */
+    private static final int SLOW_LOG_LENGTH = 128;
+
     /** Uses a second from which a key is worth a line. */
     private static final int HOT = 10;
 
@@ -134,7 +137,7 @@ final class Activity {
             List<RespValue> replies = commands.at(
                     member.node(),
                     List.of(
-                            words("SLOWLOG", "GET", A_NODE),
+                            words("SLOWLOG", "GET", SLOW_LOG_LENGTH),
                             words("TORC", "HOTKEYS", "COUNT", A_NODE, "MIN", HOT),
                             words("TORC", "BIGKEYS", "COUNT", A_NODE),
                             hasMany ? words("PING") : words("CLIENT", "LIST")));

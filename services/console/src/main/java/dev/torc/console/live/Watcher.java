@@ -142,6 +142,22 @@ public final class Watcher implements AutoCloseable {
                 .orElse(null);
     }
 
+    /** Returns the replicas that answer of a server without a cluster, or none if the console cannot watch it. */
+    public List<Node> replicasOfServer() {
+        try {
+            View view = view();
+            return view.members.inShards().stream()
+                    .skip(1)
+                    .map(Members.Member::node)
+                    .filter(node -> !view.members.isCluster()
+                            && view.watches.get(node) instanceof NodeWatch watch
+                            && watch.problem().isEmpty())
+                    .toList();
+        } catch (Problem e) {
+            return List.of();
+        }
+    }
+
     private void run() {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             while (!Thread.currentThread().isInterrupted()) {

@@ -71,7 +71,10 @@ class CommandsTest {
     void aCommandThatMayHaveRunIsNotSentAgain() throws IOException {
         try (FakeServer crashing = new FakeServer();
                 FakeServer next = new FakeServer()) {
-            crashing.answer(_ -> {
+            crashing.answer(words -> {
+                if (!words.contains("SET")) {
+                    return null;
+                }
                 throw new UncheckedIOException(new IOException("crashed"));
             });
 

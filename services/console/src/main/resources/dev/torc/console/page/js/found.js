@@ -7,6 +7,9 @@ import {words} from './quoting.js';
 
 const NATURAL_ORDER = new Intl.Collator('en', {numeric: true});
 
+/** The pattern of what Java's serializer writes before a string, with escapes. The last two bytes are its length. */
+const JAVA_STRING = '\\xac\\xed\\x00\\x05t??';
+
 /** Returns the bytes that a text in quotes stands for, as the page shows names with escapes, or else the text. */
 function unquoted(typed) {
   try {
@@ -113,13 +116,24 @@ export function keySearch(session, deleteAll) {
   return {
     elements: [form, list],
 
-    /** Searches again, or for a pattern in a database. */
-    find(pattern, inDatabase) {
-      if (pattern !== undefined) {
-        input.value = text(pattern);
-        database.value = inDatabase;
+    /** Searches again for what is typed. */
+    find: () => mayList && find(),
+
+    /** Searches for a prefix's pattern. A prefix omits the header of Java's serializer, so that is tried next. */
+    async findPrefix(pattern, inDatabase) {
+      const plain = text(pattern);
+      input.value = plain;
+      database.value = inDatabase;
+      type.value = '';
+      await find();
+      if (pattern !== '*' && shown?.typed === plain && shown.entries.size === 0) {
+        const serialized = `"${JAVA_STRING}${pattern.replace(/["\\]/g, '\\$&')}"`;
+        const probe = await get(`v1/keys?count=1&db=${inDatabase}&match=${encoded(unquoted(serialized))}`);
+        if (probe.keys.length > 0 && input.value === plain) {
+          input.value = serialized;
+          await find();
+        }
       }
-      return mayList && find();
     },
 
     /** Whether the list has a key, and so is worth going back to. */

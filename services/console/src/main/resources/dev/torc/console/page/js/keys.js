@@ -37,7 +37,7 @@ function browser(session) {
             element.lastChild.replaceWith(list);
             history.pushState(null, '', '#/keys');
           }
-          search.find(pattern, db);
+          attempt(() => search.findPrefix(pattern, db));
         }
       },
       session.may('INVALIDATE') && h('button', {class: 'plain', onclick: invalidateTag}, 'Invalidate a tag …'));

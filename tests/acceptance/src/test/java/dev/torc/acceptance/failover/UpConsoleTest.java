@@ -1,9 +1,12 @@
-package dev.torc.app.console;
+package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.app.Main;
+import dev.torc.acceptance.Project;
+import dev.torc.app.console.Browser;
+import dev.torc.app.console.Consoles;
+import dev.torc.app.console.Tour;
 import dev.torc.app.process.Lifeline;
 import dev.torc.console.ConsoleServer;
 import dev.torc.nodes.NodeAccess;
@@ -62,6 +65,8 @@ class UpConsoleTest {
             Consoles.logIn(browser, "", PASSWORD);
             new Tour(browser, Consoles.url(ofPort), application, entry).ofTorc("");
 
+            Consoles.open(browser, Consoles.url(ofPort), "overview", ".node"); // SHOT
+            Files.write(Path.of("/tmp/con/up.png"), browser.screenshot()); // SHOT
             Consoles.open(browser, Consoles.url(ofNode), "", ".login");
             Consoles.logIn(
                     browser,
@@ -87,11 +92,7 @@ class UpConsoleTest {
         Path password = Files.writeString(home.resolve("password"), PASSWORD);
         for (int port : ports) {
             ProcessBuilder up = new ProcessBuilder(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Main.class.getName(),
+                    Project.ROOT.resolve("torc").toString(),
                     "up",
                     "--peers=" + ports.stream().map(peer -> HOST + ":" + peer).collect(Collectors.joining(",")),
                     "--port=" + port,
@@ -102,6 +103,7 @@ class UpConsoleTest {
                     "--password-file=" + password,
                     "--proxy=bind " + HOST,
                     "--proxy=sentinel-port 0");
+            up.environment().put("TORC_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
             machines.add(Lifeline.attach(up)
                     .redirectErrorStream(true)
                     .redirectOutput(home.resolve(port + ".log").toFile())
