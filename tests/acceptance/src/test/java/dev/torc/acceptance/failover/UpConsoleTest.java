@@ -65,8 +65,6 @@ class UpConsoleTest {
             Consoles.logIn(browser, "", PASSWORD);
             new Tour(browser, Consoles.url(ofPort), application, entry).ofTorc("");
 
-            Consoles.open(browser, Consoles.url(ofPort), "overview", ".node"); // SHOT
-            Files.write(Path.of("/tmp/con/up.png"), browser.screenshot()); // SHOT
             Consoles.open(browser, Consoles.url(ofNode), "", ".login");
             Consoles.logIn(
                     browser,
