@@ -59,8 +59,11 @@ record ClusterJson(
                         .map(Member::node)
                         .map(node -> Map.of("id", node.id(), "address", node.address()))
                         .toList());
-        List<Map<String, String>> infos =
-                view.watches().values().stream().map(NodeWatch::info).toList();
+        List<Map<String, String>> infos = members.inShards().stream()
+                .map(member -> view.watches().get(member.node()))
+                .filter(Objects::nonNull)
+                .map(NodeWatch::info)
+                .toList();
         data.put(
                 "objectives",
                 Objective.of(infos).stream().map(Objective::toJson).toList());

@@ -7,7 +7,9 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,6 +53,23 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
     /** Returns the nodes of all shards. */
     List<Member> inShards() {
         return shards.stream().flatMap(shard -> shard.nodes().stream()).toList();
+    }
+
+    /**
+     * Leaves out a server's replicas whose addresses lead to the server itself, so that it counts once. The client port
+     * of {@code torc up} names the client ports of the other machines.
+     *
+     * @param runId returns a node's {@code run_id}, or nothing if it is not known
+     */
+    Members withoutAliases(Function<Node, String> runId) {
+        if (isCluster) {
+            return this;
+        }
+        Set<String> seen = new HashSet<>();
+        List<Member> nodes = inShards().stream()
+                .filter(member -> runId.apply(member.node).isEmpty() || seen.add(runId.apply(member.node)))
+                .toList();
+        return new Members(false, List.of(new Shard(shards.getFirst().slots, nodes)), spares, isBehindProxy);
     }
 
     /** Asks a node for the others. */

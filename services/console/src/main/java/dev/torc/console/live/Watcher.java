@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -238,12 +239,11 @@ public final class Watcher implements AutoCloseable {
                 if (members != null && members.isCluster() != now.isCluster() && !access.equals(askedAs)) {
                     timeline = new Timeline(); // the earlier login took one node for the whole
                 }
-                members = now;
+                Function<Node, NodeSample> samples =
+                        node -> Objects.requireNonNull(watches.get(node)).since(beganAt);
+                members = now.withoutAliases(node -> samples.apply(node).runId());
                 askedAs = access;
-                tracks = timeline.add(
-                        System.currentTimeMillis(),
-                        now,
-                        node -> Objects.requireNonNull(watches.get(node)).since(beganAt));
+                tracks = timeline.add(System.currentTimeMillis(), members, samples);
             }
             problem = "";
             notifyAll();

@@ -64,6 +64,10 @@ class UpConsoleTest {
             browser.open(Consoles.url(ofPort));
             Consoles.logIn(browser, "", PASSWORD);
             new Tour(browser, Consoles.url(ofPort), application, entry).ofTorc("");
+            Consoles.open(browser, Consoles.url(ofPort), "overview", ".node");
+            assertThat(browser.texts(".node"))
+                    .as("the ports of all machines lead to one server, which counts once")
+                    .isEqualTo(entry.address() + "primary");
 
             Consoles.open(browser, Consoles.url(ofNode), "", ".login");
             Consoles.logIn(
