@@ -151,7 +151,6 @@ final class SharingPlayer extends Probe {
         }
     }
 
-    /** @param oddKeys whose keys the second connection uses */
     /** A probed server is so slow that it would count every event by prefix. This gives it a busy server's sample. */
     private void thinPrefixSample() {
         PrefixCounters counters = server.state().keyspace().prefixes();
@@ -165,6 +164,7 @@ final class SharingPlayer extends Probe {
         }
     }
 
+    /** @param oddKeys whose keys the second connection uses */
     private void record(String setting, List<String> commands, int rounds, Side oddKeys) throws IOException {
         Conflicts conflicts = new Conflicts(setting, commands);
         Probe.listen(this);
