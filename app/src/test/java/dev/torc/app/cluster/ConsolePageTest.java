@@ -449,6 +449,7 @@ class ConsolePageTest {
         try {
             for (String tag : tags) {
                 ask(tag, "FLUSHALL");
+                ask(tag, "CONFIG", "SET", "compression", "no"); // or else all values would fit
                 ask(tag, "CONFIG", "SET", "maxmemory", "1mb", "maxmemory-policy", "allkeys-tinylfu");
             }
             browser.open(page("memory"));
@@ -474,6 +475,7 @@ class ConsolePageTest {
             for (String tag : tags) {
                 ask(tag, "CONFIG", "SET", "maxmemory", field(before, "maxmemory"));
                 ask(tag, "CONFIG", "SET", "maxmemory-policy", field(before, "maxmemory_policy"));
+                ask(tag, "CONFIG", "SET", "compression", "auto");
                 ask(tag, "FLUSHALL");
             }
         }
