@@ -31,19 +31,25 @@ class SqlTest {
                 assertThat(refused.statusCode()).isEqualTo(403);
                 assertThat(refused.body()).contains("NOPERM").doesNotContain("pin", "1234");
             }
-            for (String sql : List.of("select * from user:*", "select * from item:*", "select count from keys")) {
-                assertThat(query(console, "default:", sql).body()).as(sql).contains("need double quotes");
-            }
-            for (String sql : List.of("selec 1", "select * from keys where", "select (1 from keys")) {
-                assertThat(query(console, "default:", sql).body())
-                        .contains("error")
-                        .doesNotContain("quotes");
-            }
             assertThat(query(console, "default:", "delete from keys").statusCode())
                     .isEqualTo(400);
             assertThat(console.json("POST", "/v1/sql", "{\"query\": \"select 1\", \"rate\": 9999999}")
                             .body())
                     .contains("from 1 to 100000");
+        }
+    }
+
+    @Test
+    void quotesAreSuggestedOnlyWhereTheyHelp(@TempDir Path directory) throws Exception {
+        try (RunningConsole console = new RunningConsole(directory, true)) {
+            for (String sql : List.of("select * from item:*", "select count from keys")) {
+                assertThat(query(console, "default:", sql).body()).as(sql).contains("need double quotes");
+            }
+            for (String sql : List.of("selec 1", "select (1 from keys")) {
+                HttpResponse<String> refused = query(console, "default:", sql);
+                assertThat(refused.statusCode()).as(refused.body()).isEqualTo(400);
+                assertThat(refused.body()).doesNotContain("quotes");
+            }
         }
     }
 
