@@ -39,6 +39,20 @@ class SqlTest {
         }
     }
 
+    @Test
+    void quotesAreSuggestedOnlyWhereTheyHelp(@TempDir Path directory) throws Exception {
+        try (RunningConsole console = new RunningConsole(directory, true)) {
+            for (String sql : List.of("select * from item:*", "select count from keys")) {
+                assertThat(query(console, "default:", sql).body()).as(sql).contains("need double quotes");
+            }
+            for (String sql : List.of("selec 1", "select (1 from keys")) {
+                HttpResponse<String> refused = query(console, "default:", sql);
+                assertThat(refused.statusCode()).as(refused.body()).isEqualTo(400);
+                assertThat(refused.body()).doesNotContain("quotes");
+            }
+        }
+    }
+
     private static HttpResponse<String> query(RunningConsole console, String login, String sql) throws Exception {
         return console.send(
                 "POST",

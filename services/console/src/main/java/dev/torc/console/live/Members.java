@@ -7,9 +7,13 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes by shard, as one of them knows them.
@@ -30,7 +34,18 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
      * @param slots first and last slot of each range
      * @param nodes the primary first
      */
-    record Shard(List<List<Integer>> slots, List<Member> nodes) {}
+    record Shard(List<List<Integer>> slots, List<Member> nodes) {
+        /** Returns the primary's figures with the reads of the replicas, or null if the primary has none. */
+        @Nullable Figures figures(Function<Node, @Nullable Figures> ofNode) {
+            Figures all = nodes.isEmpty() ? null : ofNode.apply(nodes.getFirst().node);
+            for (int i = 1; all != null && i < nodes.size(); i++) {
+                if (ofNode.apply(nodes.get(i).node) instanceof Figures replica) {
+                    all = all.withReplica(replica);
+                }
+            }
+            return all;
+        }
+    }
 
     /** @param health as CLUSTER SHARDS has it: online, failed or loading */
     record Member(Node node, boolean isPrimary, String health) {}
@@ -38,6 +53,23 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
     /** Returns the nodes of all shards. */
     List<Member> inShards() {
         return shards.stream().flatMap(shard -> shard.nodes().stream()).toList();
+    }
+
+    /**
+     * Leaves out a server's replicas whose addresses lead to the server itself, so that it counts once. The client port
+     * of {@code torc up} names the client ports of the other machines.
+     *
+     * @param runId returns a node's {@code run_id}, or nothing if it is not known
+     */
+    Members withoutAliases(Function<Node, String> runId) {
+        if (isCluster) {
+            return this;
+        }
+        Set<String> seen = new HashSet<>();
+        List<Member> nodes = inShards().stream()
+                .filter(member -> runId.apply(member.node).isEmpty() || seen.add(runId.apply(member.node)))
+                .toList();
+        return new Members(false, List.of(new Shard(shards.getFirst().slots, nodes)), spares, isBehindProxy);
     }
 
     /** Asks a node for the others. */

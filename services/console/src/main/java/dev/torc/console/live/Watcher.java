@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,10 @@ public final class Watcher implements AutoCloseable {
     private final Map<Node, NodeWatch> watches = new HashMap<>();
     private @Nullable Thread thread;
     private @Nullable Members members;
+
+    /** The login with which {@link #members} were asked. */
+    private @Nullable NodeAccess askedAs;
+
     private Timeline timeline = new Timeline();
     private List<Track> tracks = List.of();
     private volatile boolean staysAwake;
@@ -101,7 +106,7 @@ public final class Watcher implements AutoCloseable {
     }
 
     /**
-     * Returns the newest view, and keeps the watcher awake. The first request waits for the first round.
+     * Returns the newest view, and keeps the watcher awake. A request waits for the first round of a new login.
      *
      * @throws Problem if no node answers
      */
@@ -113,7 +118,7 @@ public final class Watcher implements AutoCloseable {
         }
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FIRST_ROUND_MS);
         try {
-            while (members == null && problem.isEmpty() && System.nanoTime() < deadline) {
+            while (isOutdated() && problem.isEmpty() && System.nanoTime() < deadline) {
                 wait(100);
             }
         } catch (InterruptedException e) {
@@ -123,6 +128,35 @@ public final class Watcher implements AutoCloseable {
             throw new Problem(Problem.BAD_GATEWAY, problem.isEmpty() ? "the nodes have not answered yet" : problem);
         }
         return new View(members, Map.copyOf(watches), tracks, timeline);
+    }
+
+    private boolean isOutdated() {
+        return members == null || logins.watching() instanceof NodeAccess access && !access.equals(askedAs);
+    }
+
+    /** Returns the node of a shard that has this address, or null. */
+    public @Nullable Node node(String address) throws Problem {
+        return view().members().inShards().stream()
+                .map(Members.Member::node)
+                .filter(node -> node.address().equals(address))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the replicas that answer of a server without a cluster, or none if the console cannot watch it. */
+    public List<Node> replicasOfServer() {
+        try {
+            View view = view();
+            return view.members.inShards().stream()
+                    .skip(1)
+                    .map(Members.Member::node)
+                    .filter(node -> !view.members.isCluster()
+                            && view.watches.get(node) instanceof NodeWatch watch
+                            && watch.problem().isEmpty())
+                    .toList();
+        } catch (Problem e) {
+            return List.of();
+        }
     }
 
     private void run() {
@@ -185,7 +219,7 @@ public final class Watcher implements AutoCloseable {
             }
             for (Members.Member member : now.inShards()) {
                 NodeWatch watch = watches.computeIfAbsent(member.node(), NodeWatch::new);
-                looks.add(threads.submit(() -> watch.look(access, member.isPrimary())));
+                looks.add(threads.submit(() -> watch.look(access)));
             }
         }
         gone.forEach(NodeWatch::close);
@@ -202,11 +236,14 @@ public final class Watcher implements AutoCloseable {
         synchronized (this) {
             rounds++;
             if (rounds >= ROUNDS_FIRST) {
-                members = now;
-                tracks = timeline.add(
-                        System.currentTimeMillis(),
-                        now,
-                        node -> Objects.requireNonNull(watches.get(node)).since(beganAt));
+                if (members != null && members.isCluster() != now.isCluster() && !access.equals(askedAs)) {
+                    timeline = new Timeline(); // the earlier login took one node for the whole
+                }
+                Function<Node, NodeSample> samples =
+                        node -> Objects.requireNonNull(watches.get(node)).since(beganAt);
+                members = now.withoutAliases(node -> samples.apply(node).runId());
+                askedAs = access;
+                tracks = timeline.add(System.currentTimeMillis(), members, samples);
             }
             problem = "";
             notifyAll();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CommandsTest {
     private static final byte[] KEY = "k".getBytes(UTF_8);
 
-    private final Connections connections = new Connections();
+    private final Connections connections = new Connections(() -> null);
 
     @AfterEach
     void closeConnections() {
@@ -71,7 +71,10 @@ class CommandsTest {
     void aCommandThatMayHaveRunIsNotSentAgain() throws IOException {
         try (FakeServer crashing = new FakeServer();
                 FakeServer next = new FakeServer()) {
-            crashing.answer(_ -> {
+            crashing.answer(words -> {
+                if (!words.contains("SET")) {
+                    return null;
+                }
                 throw new UncheckedIOException(new IOException("crashed"));
             });
 
