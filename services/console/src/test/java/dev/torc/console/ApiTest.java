@@ -161,7 +161,7 @@ class ApiTest {
             console.ask("SET", "user:" + i, "v");
             map(console.send("PUT", "/v1/keys/queue:" + i + "?db=5", "x".repeat(1_000)));
         }
-        assertThat(console.get("/v1/prefixes").get("prefixes").toString())
+        assertThat(console.get("/v1/prefixes").get("groups").toString())
                 .containsSubsequence("prefix=queue:*, database=5, keys=30,", "prefix=user:*, database=0, keys=30,");
 
         console.setUser("ann", "~user:* +@read");

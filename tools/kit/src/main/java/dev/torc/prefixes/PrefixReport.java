@@ -184,14 +184,10 @@ public final class PrefixReport {
         return !answers.isEmpty();
     }
 
-    /** Returns what {@code torc prefixes --json} prints. */
-    public Json json() {
-        return json(rows());
-    }
-
-    Json json(List<PrefixUsage> rows) {
+    /** Returns JSON with some rows of this report in a list of the given name, and the missing nodes. */
+    public Json json(String listName, List<PrefixUsage> rows) {
         return new Json()
-                .put("prefixes", rows.stream().map(PrefixUsage::json).toList())
+                .put(listName, rows.stream().map(PrefixUsage::json).toList())
                 .put(
                         "missing",
                         missing.stream()

@@ -108,7 +108,7 @@ public final class PrefixesCommand extends TerminalCommand {
         if (watch) {
             watch(cluster, report, order);
         } else if (json) {
-            terminal.println(Json.indented(report.json(sorted(report, order))));
+            terminal.println(Json.indented(report.json("prefixes", sorted(report, order))));
         } else {
             lines(report, order, 0).forEach(terminal::println);
         }
@@ -140,7 +140,7 @@ public final class PrefixesCommand extends TerminalCommand {
             PrefixReport now = collect(cluster, map);
             long nowNs = System.nanoTime();
             if (json) {
-                terminal.println(Json.line(now.json(sorted(now, order))));
+                terminal.println(Json.line(now.json("prefixes", sorted(now, order))));
             } else {
                 screen.show(lines(now.since(before), order, (nowNs - beforeNs) / 1e9));
             }

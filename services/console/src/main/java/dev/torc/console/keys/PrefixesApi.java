@@ -35,7 +35,7 @@ public record PrefixesApi(Watcher watcher) {
                         .toList()
                 : watcher.replicasOfServer();
         PrefixReport report = PrefixReport.collect(primaries, replicas, commands::ask);
-        exchange.reply(200, report.hasAnswers() ? report.json() : sample(commands, samples));
+        exchange.reply(200, report.hasAnswers() ? report.json("groups", report.rows()) : sample(commands, samples));
     }
 
     /** SCAN returns keys in the order of their hashes, so the first ones are a fair sample of a database. */
@@ -59,7 +59,7 @@ public record PrefixesApi(Watcher watcher) {
             }
         }
         return new Json()
-                .put("prefixes", sample.rows().stream().map(PrefixUsage::json).toList())
+                .put("groups", sample.rows().stream().map(PrefixUsage::json).toList())
                 .put("missing", List.of())
                 .put("sampled", true)
                 .put("estimated", isEstimated);

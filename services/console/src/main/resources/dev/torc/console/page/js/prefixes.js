@@ -46,7 +46,7 @@ export function prefixes(choose, button) {
 
   function draw(report) {
     const columns = report.sampled ? COLUMNS.slice(0, 2) : COLUMNS;
-    const rows = report.prefixes.toSorted((one, other) => (order.of(other) || 0) - (order.of(one) || 0));
+    const rows = report.groups.toSorted((one, other) => (order.of(other) || 0) - (order.of(one) || 0));
     const all = rows.reduce((sum, row) => sum + row.bytes, 0) || 1;
     const heading = column => h('th', {class: 'number', title: column.title, 'aria-sort': column === order && 'descending'},
         h('button', {onclick: () => {
