@@ -5,8 +5,7 @@
   <artifactId>torc-common</artifactId>
   <name>Torc common</name>
   <dependencies>
-    <!-- The version that ZooKeeper brings. -->
-    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -86,7 +86,7 @@ unlock() {
     locked=
 }
 
-# Sets $maven: the wrapper's, or where that cannot be downloaded the PATH's from 3.8 on.
+# Sets $maven: the wrapper's, or where that cannot be downloaded the PATH's from 3.10 on.
 find_maven() {
     export JAVA_HOME="$jdk"
     log=$work/maven.log
@@ -101,11 +101,11 @@ find_maven() {
     version=
     [ -z "$maven" ] || version=$("$maven" --version 2>/dev/null </dev/null | sed -n 's/.*Apache Maven \([0-9]*\.[0-9]*\).*/\1/p')
     case $version in
-        3.[89] | 3.1[0-9] | 4.*) return 0 ;;
+        3.[1-9][0-9] | 4.*) return 0 ;;
     esac
     tail -n 5 "$log" >&2
     unlock
-    die 69 "Maven could not be fetched (is repo.maven.apache.org reachable? MVNW_REPOURL names a mirror), and no mvn of version 3.8 or" \
+    die 69 "Maven could not be fetched (is repo.maven.apache.org reachable? MVNW_REPOURL names a mirror), and no mvn of version 3.10 or" \
         "newer is on the PATH${version:+ (found $version)}."
 }
 

@@ -8,8 +8,8 @@
   <dependencies>
     <!-- An application's tests bring their own version. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>7.1.0</version><optional>true</optional></dependency>
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>7.1.0</version><optional>true</optional></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>7.1.1</version><optional>true</optional></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>7.1.1</version><optional>true</optional></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-app</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>

@@ -11,7 +11,7 @@
   <build>
     <plugins>
       <!-- Maven finds "spotless:apply" for the whole project only if each module knows the plug-in. -->
-      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
+      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version></plugin>
     </plugins>
   </build>
   <profiles>

@@ -14,7 +14,7 @@
       <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId>
       <exclusions>
         <!-- Two HTTP clients that the URL connection client makes needless. -->
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>
     </dependency>
@@ -22,7 +22,7 @@
       <!-- The SDK finds it by name, and then takes roles: that of a pod's service account, or of a profile. -->
       <groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope>
       <exclusions>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>
     </dependency>

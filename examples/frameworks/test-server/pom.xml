@@ -18,7 +18,7 @@
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <!-- Uses the bundled server even when the other examples are given an archive. -->
         <configuration><excludedEnvironmentVariables>TORC_HOME</excludedEnvironmentVariables></configuration>
       </plugin>

@@ -25,7 +25,8 @@ final class OneServer implements HostProvider {
     }
 
     /** Releases the client's thread. It then notices that its session must end. */
-    void close() {
+    @Override
+    public void close() {
         closing.countDown();
     }
 
