@@ -287,16 +287,18 @@ public final class Compression {
         return memory.hasPlentyOfRoom(0) || dictionaries.count() > DictionaryUpkeep.MAX_DICTIONARIES / 2;
     }
 
-    /** A primary that cannot evict admits hot values only to free memory. A replica's primary evicts for it. */
+    /** Hot values may exceed free memory only if eviction can pay for them. A replica's primary evicts for it. */
     private long hotLimitBytes(boolean isCostly) {
         long limit = memory.maxmemory();
         if (limit == 0) {
             return Long.MAX_VALUE;
         }
-        long share = isCostly ? memory.bytesBesideState() / 2 : limit / FREQUENT_SHARE;
-        return memory.canEvict() || keyspace.isHeld(Keyspace.Hold.REPLICA)
-                ? share
-                : Math.min(share, (isCostly ? costly : frequent).bytes() + limit - memory.usedBytes() - headroom());
+        boolean mayEvict = memory.canEvict() || keyspace.isHeld(Keyspace.Hold.REPLICA);
+        long room = (isCostly ? costly : frequent).bytes() + limit - memory.usedBytes() - headroom();
+        if (isCostly) {
+            return mayEvict ? Math.max(room, memory.bytesBesideState() / 2) : room;
+        }
+        return mayEvict ? limit / FREQUENT_SHARE : Math.min(room, limit / FREQUENT_SHARE);
     }
 
     void tried(int length, boolean hasShrunk) {

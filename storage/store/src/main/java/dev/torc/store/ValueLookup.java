@@ -137,7 +137,7 @@ public final class ValueLookup {
 
     private long viewCompressed(int db, Key key, long record, Access access) {
         long bit = 1L << key.hash();
-        boolean isInPart = readsPart && !readsWhole && access == Access.READ;
+        boolean isInPart = readsPart && !readsWhole && access != Access.LOOK && access != Access.OBSERVE;
         long view = keyspace.partitionOf(key).compressed().forReading(db, key, record, isInPart, (viewed & bit) == 0);
         viewed |= view == record ? bit : 0;
         return view;

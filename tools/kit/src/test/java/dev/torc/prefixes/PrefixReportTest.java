@@ -149,7 +149,18 @@ class PrefixReportTest {
             run(30, i -> "GET " + prefix + i);
         }
         client.ask("SET", "\u00ac\u00ed\0\5t\0\13shop:user:1".getBytes(StandardCharsets.ISO_8859_1), "x");
-        client.ask("ACL", "SETUSER", "shop", "on", ">pw", "+@read", "~shop:*", "~blog:1*", "~blog:", "%W~log:*");
+        client.ask(
+                "ACL",
+                "SETUSER",
+                "shop",
+                "on",
+                ">pw",
+                "+@read",
+                "~shop:*",
+                "~blog:1*",
+                "~blog:",
+                "%W~log:*",
+                "(~blog:* +set)");
 
         assertThat(report(new NodeAccess("pw", null, "shop"), List.of(node), List.of())
                         .rows())

@@ -48,6 +48,12 @@ class PrefixSampleTest {
             celery-task-meta-123e4567-e89b-12d3-a456-426614174000 celery-task-meta-*
             views/products/17-2026/7a1156131a6928cb views/products/*
             商品:17 商品:*
+            सत्र:1 सत्र:*
+            oauth2client:1 oauth2client:*
+            shop24de:page:1 shop24de:page:*
+            2fa:code:1 2fa:code:*
+            GetUserByIdDTOCache::1 GetUserByIdDTOCache::*
+            7hG2kLm0Pq:user.1 7hG2kLm0Pq:*
             12345 *
             '' *
             """)
@@ -64,6 +70,9 @@ class PrefixSampleTest {
             session:URL64 session:*
             session:BINARY session:*
             session_UUID session_*
+            SampleInstanceUUID SampleInstance*
+            HEX:cart *
+            UUID:cart *
             user:WORD:cart user:*
             user:WORD:post:NUMBER user:*
             userNUMBER:cart user*

@@ -253,6 +253,8 @@ class CompressedReadsTest {
                 "bitfield_ro page get u8 0",
                 "append page x",
                 "setbit page 7 1",
+                "bitcount page",
+                "set page x ifeq other",
                 "hget h3 n",
                 "hmget h3 n x",
                 "json.get doc $.n $.a",
@@ -308,6 +310,23 @@ class CompressedReadsTest {
         settle();
 
         assertThat(compression.stats().keys()).isEqualTo(500);
+    }
+
+    @Test
+    void hotValuesMayTakeAllFreeMemory() {
+        memory.evictionPolicy(EvictionPolicy.VOLATILE_CACHE, 5, 10, 1, cache.nowMs());
+        for (int i = 0; i < 100; i++) {
+            cache.run("hset", "h:" + i, "n", "1", "data", "milk".repeat(10_000));
+        }
+        memory.maxmemory(memory.usedBytesNow() * 100 / 93);
+        settle();
+        assertThat(compression.stats().keys()).isEqualTo(100);
+
+        for (int round = 0; round < 3; round++) {
+            editHashes(100, "hget KEY n");
+        }
+
+        assertThat(compression.stats().keys()).isZero();
     }
 
     @Test

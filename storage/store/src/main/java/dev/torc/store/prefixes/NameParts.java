@@ -21,6 +21,7 @@ public final class NameParts {
     private static final int NAME_BYTES_MAX = 200;
 
     private static final int WORD_BYTES_MAX = 48;
+    private static final int UUID_GROUP_BYTES = 8;
 
     /** How Java's serialization begins a string. Two bytes of length follow. */
     private static final byte[] SERIALIZED = {(byte) 0xAC, (byte) 0xED, 0, 5, 't'};
@@ -127,7 +128,9 @@ public final class NameParts {
             code = code << 6 | name[i] & 0x3F;
         }
         boolean isShortest = bytes == 2 || code >= (bytes == 3 ? 0x800 : 0x10000);
-        return isShortest && Character.isLetterOrDigit(code) ? bytes : 0;
+        int kind = Character.getType(code);
+        boolean isMark = kind == Character.NON_SPACING_MARK || kind == Character.COMBINING_SPACING_MARK;
+        return isShortest && (isMark || Character.isLetterOrDigit(code)) ? bytes : 0;
     }
 
     /** Moves to the next part. Returns false if there is none. */
@@ -171,6 +174,11 @@ public final class NameParts {
         return end < length && name[end] == separator;
     }
 
+    /** Whether the part's word is hexadecimal, and too long to be so by chance. */
+    boolean isDigest() {
+        return end - wordStart >= UUID_GROUP_BYTES && isHex(wordStart, end);
+    }
+
     /** Whether the part is the number in {@code :1:}, with which Django begins its keys. */
     boolean isDjangoVersion() {
         return wordStart == 1 && name[0] == ':' && end - wordStart <= 2 && skip(wordStart, true) == end;
@@ -189,6 +197,10 @@ public final class NameParts {
     private Type typeOfWord() {
         int letters = skip(wordStart, false) - wordStart;
         int bytes = end - wordStart;
+        if (bytes > UUID_GROUP_BYTES && letters > 0 && isUuid(end - UUID_GROUP_BYTES)) {
+            end -= UUID_GROUP_BYTES; // ASP.NET puts no separator behind its instance name
+            return Type.WORD;
+        }
         if (skip(wordStart, true) == end) {
             return isDjangoVersion() ? Type.WORD : Type.NUMBER;
         }
@@ -214,6 +226,18 @@ public final class NameParts {
         }
         int bytes = to - from;
         return bytes > WORD_BYTES_MAX || bytes >= 8 && isHex(from, to) || bytes >= 16 && capitals * 4 > bytes;
+    }
+
+    /** Looks at the first three groups. */
+    private boolean isUuid(int from) {
+        int dash = from + UUID_GROUP_BYTES;
+        return dash + 10 < length
+                && name[dash] == '-'
+                && name[dash + 5] == '-'
+                && name[dash + 10] == '-'
+                && isHex(from, dash)
+                && isHex(dash + 1, dash + 5)
+                && isHex(dash + 6, dash + 10);
     }
 
     private boolean isRealWord(int from) {

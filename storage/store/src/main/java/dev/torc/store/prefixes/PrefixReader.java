@@ -23,6 +23,8 @@ public final class PrefixReader {
     /** The longest prefix, including its star. */
     static final int MAX_BYTES = 96;
 
+    private static final int MAX_NAMESPACE_BYTES = 32;
+
     /** The prefix that was read last, in printable UTF-8. */
     final byte[] text = new byte[MAX_BYTES];
 
@@ -97,7 +99,8 @@ public final class PrefixReader {
     }
 
     /**
-     * Whether the part's identifier only numbers an application, as in {@code app1:}, {@code app-12:} or {@code db0:}.
+     * Whether the part's identifier belongs to an application's name, as in {@code app-12:}, {@code db0:} or
+     * {@code oauth2client:}. If such first parts are identifiers after all, their many small prefixes are merged.
      */
     private boolean isNumberedName(int words) {
         int bytes = parts.end - parts.wordStart;
@@ -105,7 +108,7 @@ public final class PrefixReader {
             return false;
         }
         if (words == 0) {
-            return bytes <= 3 && parts.name[parts.wordStart] > '9';
+            return parts.type != NameParts.Type.NUMBER && bytes <= MAX_NAMESPACE_BYTES && !parts.isDigest();
         }
         byte before = parts.name[parts.wordStart - 1];
         return parts.type == NameParts.Type.NUMBER

@@ -64,17 +64,16 @@ final class JavaSearches {
         lettuce.ftCreate(
                 "i",
                 List.of(
-                        NumericFieldArgs.<String>builder().name("n").build(),
-                        TagFieldArgs.<String>builder().name("c").build()));
+                        NumericFieldArgs.builder().name("n").build(),
+                        TagFieldArgs.builder().name("c").build()));
         lettuce.hset("a", A);
         lettuce.hset("b", B);
 
-        SortByArgs<String> descending =
-                SortByArgs.<String>builder().attribute("n").descending().build();
+        SortByArgs descending = SortByArgs.builder().attribute("n").descending().build();
         var page = lettuce.ftSearch(
                 "i",
                 "@c:{red}",
-                SearchArgs.<String, String>builder()
+                SearchArgs.<String>builder()
                         .withScores()
                         .sortBy(descending)
                         .limit(0, 1)
@@ -83,15 +82,15 @@ final class JavaSearches {
         assertThat(page.getResults()).singleElement().satisfies(found -> {
             assertThat(found.getId()).isEqualTo("b");
             assertThat(found.getScore()).isEqualTo(1);
-            assertThat(found.getFields().get("n")).isEqualTo("2.5");
+            assertThat(found.getFields().get("n").asString()).isEqualTo("2.5");
         });
 
-        var sum = AggregateArgs.GroupBy.<String, String>of("c")
-                .reduce(AggregateArgs.Reducer.<String, String>sum("@n").as("s"));
+        var sum = AggregateArgs.GroupBy.of("c")
+                .reduce(AggregateArgs.Reducer.sum("@n").as("s"));
         var groups = lettuce.ftAggregate(
-                "i", "*", AggregateArgs.<String, String>builder().groupBy(sum).build());
+                "i", "*", AggregateArgs.builder().groupBy(sum).build());
         assertThat(groups.getReplies().getFirst().getResults())
-                .extracting(group -> group.getFields().get("s"))
+                .extracting(group -> group.getFields().get("s").asString())
                 .containsExactly("3.5");
         assertThat(lettuce.ftDropindex("i", true)).isEqualTo("OK");
     }

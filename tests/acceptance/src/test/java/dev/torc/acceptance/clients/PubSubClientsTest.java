@@ -107,6 +107,7 @@ class PubSubClientsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // applications still use this API
     void lettuceKeepsValuesUntilTheyChange() {
         Map<String, String> cache = new ConcurrentHashMap<>();
         other.set("key", "old");

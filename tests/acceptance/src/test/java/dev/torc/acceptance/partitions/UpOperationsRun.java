@@ -244,7 +244,7 @@ final class UpOperationsRun {
             }
         }
         operator.awaitStatus(peers, null, UpOperator::isOk);
-        assertThat(machines.run(one, cli + "GET count && torc backup --to backups"))
+        assertThat(machines.run(one, cli + "GET count && torc prefixes && torc backup --to backups"))
                 .startsWith(count + "\n");
     }
 

@@ -11,10 +11,12 @@ import dev.torc.prefixes.PrefixesCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -39,14 +41,15 @@ class PrefixesTest {
         }
     }
 
-    private static JsonNode prefixes(String login, int port) {
+    private static JsonNode prefixes(String login, int port, String... options) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         String address = "redis://" + login + "@" + SessionCluster.HOST + ":" + port;
         assertThat(new CommandLine(new PrefixesCommand())
                         .setOut(out)
                         .setErr(out)
-                        .execute("--json", "--server", address))
+                        .execute(Stream.concat(Stream.of("--json", "--server", address), Stream.of(options))
+                                .toArray(String[]::new)))
                 .as(text::toString)
                 .isZero();
         return new ObjectMapper().readTree(text.toString());
@@ -87,6 +90,11 @@ class PrefixesTest {
                         .containsExactly(1_000L, 1_000L, 200L);
                 assertThat(report.get("missing")).isEmpty();
             }
+
+            Path secret = Files.writeString(home.resolve("secret"), SessionCluster.MANAGER_PASSWORD);
+            assertThat(figure(prefixes(ADMIN, nodePort, "--cluster-password-file=" + secret), "user:*", "keys"))
+                    .as("with the login of the options file")
+                    .isEqualTo(1_000);
 
             primary.ask("ACL", "SETUSER", "pages", "on", ">secret", "~page:*", "+@read", "+@connection");
             await().ignoreExceptions()

@@ -46,7 +46,7 @@ public final class SessionCluster implements AutoCloseable {
     public static final String ADMIN_PASSWORD = "word-of-admins";
     static final String APPLICATION_PASSWORD = "application-password";
 
-    private static final String MANAGER_PASSWORD = "manager-password";
+    static final String MANAGER_PASSWORD = "manager-password";
     static final String SECRET = Objects.requireNonNull(ClusterSecret.of(MANAGER_PASSWORD, "torc"));
 
     /** In a setting, stands for each node's own directory. */

@@ -21,9 +21,7 @@ final class BitRanges {
         long start = hasRange ? call.requireInteger(2) : 0;
         long end = hasRange ? call.requireInteger(3) : -1;
         int unit = unit(call, 4);
-        if (hasRange) {
-            call.values().expectPartialRead();
-        }
+        call.values().expectPartialRead();
         long record = Call.requireString(call.findView(call.key()));
         if (record == 0 || start < 0 && start > end) {
             call.reply().integer(0);

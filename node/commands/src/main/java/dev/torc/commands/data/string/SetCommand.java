@@ -56,6 +56,9 @@ public final class SetCommand {
             boolean onlyNew = Options.has(options, Options.NX);
             Access access = get ? Access.READ : onlyNew ? Access.WRITE : Access.PEEK;
             boolean needsValue = get || Options.has(options, Options.COMPARISONS);
+            if (!get) {
+                call.values().expectPartialRead(); // a comparison usually ends at the length
+            }
             record = needsValue ? call.findView(key, access) : call.findMetadata(key, access);
             record = onlyNew ? ShieldedStores.filter(call, key, record) : record;
         }

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.TaskPool;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
@@ -18,6 +19,7 @@ import dev.torc.store.prefixes.PrefixTotals.Sums;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -46,14 +48,19 @@ public final class PrefixesCommand {
     }
 
     private final ServerState server;
-    private final User user;
+    private final CommandSpec spec;
+
+    /** Null for a member of the cluster, which sees everything. */
+    private final @Nullable User user;
+
     private final boolean isReadsOnly;
     private final boolean isUnmerged;
 
-    private PrefixesCommand(Call call, User user) {
+    private PrefixesCommand(Call call) {
         List<String> options = call.texts(2);
         this.server = call.server();
-        this.user = user;
+        this.spec = call.spec();
+        this.user = Users.of(server).limiting(call.client());
         this.isReadsOnly = options.stream().anyMatch("READS"::equalsIgnoreCase);
         this.isUnmerged = options.stream().anyMatch("UNMERGED"::equalsIgnoreCase);
         if (!options.stream().allMatch(option -> option.matches("(?i)reads|unmerged"))) {
@@ -67,12 +74,10 @@ public final class PrefixesCommand {
     }
 
     static void run(Call call) {
-        if (!(Users.of(call.server()).find(call.client().user()) instanceof User user)) {
-            throw new CommandException(Errors.NO_AUTH);
-        }
-        PrefixesCommand command = new PrefixesCommand(call, user);
+        PrefixesCommand command = new PrefixesCommand(call);
         // The user is the topic, so a change of permissions discards the answer.
-        Optional<List<Map.Entry<Prefix, Sums>>> rows = Wait.ask(call.client(), user, command::start);
+        Object topic = Objects.requireNonNullElse(command.user, command.spec);
+        Optional<List<Map.Entry<Prefix, Sums>>> rows = Wait.ask(call.client(), topic, command::start);
         if (rows != null) {
             command.write(
                     rows.orElseThrow(() -> new CommandException("ERR cannot count the keys; see the server's log")),
@@ -97,12 +102,13 @@ public final class PrefixesCommand {
         // A compressed size says how much a value resembles those of other users.
         PrefixTotals all = isReadsOnly
                 ? new PrefixTotals()
-                : KeyCensus.take(server.keyspace(), !user.isUnrestricted(), server.random());
+                : KeyCensus.take(server.keyspace(), user != null && !user.isUnrestricted(), server.random());
         server.keyspace().addPrefixCounters(all);
         PrefixTotals visible = new PrefixTotals();
         List<Figure> figures = figures();
         all.forEach((prefix, sums) -> {
-            if (user.mayRead(prefix) && figures.stream().anyMatch(figure -> sums.get(figure) > 0)) {
+            if ((user == null || user.mayRead(prefix, spec))
+                    && figures.stream().anyMatch(figure -> sums.get(figure) > 0)) {
                 visible.add(new Prefix(prefix.db(), prefix.text()), sums);
             }
         });

@@ -276,9 +276,12 @@ public final class User {
         return patterns.stream().anyMatch(KeyPattern::matchesAll) ? null : matching(patterns);
     }
 
-    /** Returns whether the user may read every key that has a prefix. */
-    public boolean mayRead(Prefix prefix) {
-        return keysIn(prefix.db()).anyMatch(pattern -> pattern.readsAll(prefix));
+    /** Returns whether one set of rights allows a command and reading every key that has a prefix. */
+    public boolean mayRead(Prefix prefix, CommandSpec spec) {
+        return allRights()
+                .filter(each -> each.allowsCommand(spec))
+                .flatMap(each -> each.keysIn(prefix.db()))
+                .anyMatch(pattern -> pattern.readsAll(prefix));
     }
 
     /** Returns which keys of a database the user may write by any set of its rights. */
