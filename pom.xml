@@ -70,7 +70,7 @@
     <torc.surefire.compiler>${torc.test.compiler}</torc.surefire.compiler>
     <!-- The static checks cover all files, unless the lint script narrows them to those changed since a commit. -->
     <torc.format.since>NONE</torc.format.since>
-    <torc.analysis.classes>.*</torc.analysis.classes>
+    <torc.analysis.skipped>NONE</torc.analysis.skipped>
 
     <!-- Classes that run one at a time, beside other tests. A cluster under steady load uses CPU time for as long as its
          test lasts, so two that slow each other down cost more than one after the other. -->
@@ -291,7 +291,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:(?!.*/src/main/.*/(${torc.analysis.classes})[.]java).* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:.*/(src/test/.*|target/generated-.*|${torc.analysis.skipped})[.]java -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>

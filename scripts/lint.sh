@@ -21,10 +21,14 @@ has_linter() {
     return 1
 }
 
-# Prints a regular expression for the names of the product classes that were added or edited since a commit.
-classes_changed_since() {
-    { git diff --name-only -M100% --diff-filter=AM "$1" && git ls-files --others --exclude-standard; } |
-        sed -n 's|.*/src/main/.*/\(.*\)\.java$|\1|p' | sort -u | paste -s -d '|' -
+class_names() {
+    sed -n 's|.*/src/main/.*/\(.*\)\.java$|\1|p' | sort -u
+}
+
+# Prints a regular expression for the names of the product classes that were not added or edited since a commit.
+classes_unchanged_since() {
+    changed=$({ git diff --name-only -M100% --diff-filter=AM "$1" && git ls-files --others --exclude-standard; } | class_names)
+    git ls-files | class_names | grep -vxF "$changed" | paste -s -d '|' -
 }
 
 # The command `./torc lint`.
@@ -51,7 +55,7 @@ run_lint() {
     base=${1:+${1#--since=}}
     set --
     if [ -n "$base" ] && git cat-file -e "$base^{commit}" 2>/dev/null; then
-        set -- "-Dtorc.format.since=$base" "-Dtorc.analysis.classes=$(classes_changed_since "$base")"
+        set -- "-Dtorc.format.since=$base" "-Dtorc.analysis.skipped=$(classes_unchanged_since "$base")"
     elif [ -n "$base" ]; then
         say "checking all files, because this tree has no commit $base"
     fi

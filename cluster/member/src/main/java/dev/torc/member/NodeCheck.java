@@ -9,6 +9,7 @@ import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -47,6 +48,6 @@ record NodeCheck(ZooKeeperCoordination coordination, NodePlace place, BooleanSup
                 }
             }
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 }

@@ -13,6 +13,7 @@ import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl;
 import dev.torc.topology.Topology.SlotRange;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -273,7 +274,7 @@ final class ShardReplication implements ShardControl {
                         new ReplicaProgress(replica.process(), applied, caughtUp, clocks.fromServer(replica.echoNs())));
             }
         }
-        return known;
+        return Collections.unmodifiableList(known);
     }
 
     @Override

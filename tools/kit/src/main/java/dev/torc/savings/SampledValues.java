@@ -125,7 +125,7 @@ final class SampledValues implements AutoCloseable {
                 .thenComparingDouble(Savings.Kind::plainBytes)
                 .reversed());
         if (kinds.size() <= MAX_KINDS) {
-            return kinds;
+            return List.copyOf(kinds);
         }
         return Stream.concat(
                         kinds.stream().limit(MAX_KINDS),

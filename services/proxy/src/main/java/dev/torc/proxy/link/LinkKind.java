@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -163,7 +164,7 @@ public final class LinkKind {
         if (as != null) {
             greeting.add(encode(List.of("TORC", "AS", as), StandardCharsets.ISO_8859_1));
         }
-        return greeting;
+        return Collections.unmodifiableList(greeting);
     }
 
     /** Returns a kind with the properties that a client's commands can change taken from another. */

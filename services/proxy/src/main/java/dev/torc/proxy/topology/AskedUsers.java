@@ -7,6 +7,7 @@ import dev.torc.transport.ClientSockets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -115,7 +116,7 @@ public final class AskedUsers implements AutoCloseable {
                     lines.add(bytes == null ? "" : new String(bytes, StandardCharsets.ISO_8859_1));
                 }
                 lastProblem = "";
-                return lines;
+                return Collections.unmodifiableList(lines);
             } catch (ErrorReplyException e) {
                 if (e.kind().isTemporary()) {
                     problem = node + ": " + e.text(); // it cannot tell now, which deletes no user

@@ -15,6 +15,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.tools.RelBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** Casts the integers that a query adds up to DECIMAL, the type of their sum. Calcite's code needs both to agree. */
 final class IntegerSums extends RelHomogeneousShuttle {
@@ -49,11 +50,13 @@ final class IntegerSums extends RelHomogeneousShuttle {
     private RexNode widened(RexOver over) {
         return new RexShuttle() {
             @Override
-            protected List<RexNode> visitList(List<? extends RexNode> operands, boolean[] isUpdated) {
+            protected List<RexNode> visitList(List<? extends RexNode> operands, boolean @Nullable [] isUpdated) {
                 if (!operands.equals(over.getOperands())) {
                     return List.copyOf(operands);
                 }
-                isUpdated[0] = true;
+                if (isUpdated != null) {
+                    isUpdated[0] = true;
+                }
                 return operands.stream().map(IntegerSums.this::decimal).toList();
             }
         }.visitOver(over);

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region.state;
 
 import dev.torc.store.Record;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BinaryOperator;
@@ -62,7 +63,7 @@ public final class Merge {
                 redone.put(name, new Element(stamp, change.isThere(), change.score(), change.value()));
             }
         });
-        return redone;
+        return Collections.unmodifiableMap(redone);
     }
 
     /**
