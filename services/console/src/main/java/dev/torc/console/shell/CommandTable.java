@@ -99,8 +99,18 @@ final class CommandTable {
      * A command or subcommand.
      *
      * @param firstKey position of its first key; 0 for none
+     * @param tips such as {@code request_policy:all_shards}; Redis has them since 7.0
      */
-    record Info(String name, Set<String> flags, int firstKey) {
+    record Info(String name, Set<String> flags, int firstKey, List<String> tips) {
+        /** Returns the value of a tip, or the empty string if the command lacks it. */
+        String tip(String tip) {
+            return tips.stream()
+                    .filter(each -> each.startsWith(tip + ":"))
+                    .map(each -> each.substring(tip.length() + 1))
+                    .findFirst()
+                    .orElse("");
+        }
+
         boolean keepsConnection() {
             return !flags.contains("blocking") && !name.startsWith("client");
         }
@@ -170,6 +180,7 @@ final class CommandTable {
 
     private static Info info(RespValue command) throws IOException {
         Set<String> flags = new HashSet<>(command.item(2).items(RespValue::text));
-        return new Info(command.item(0).text(), flags, (int) command.item(3).integer());
+        List<String> tips = command.items().size() > 7 ? command.item(7).items(RespValue::text) : List.of();
+        return new Info(command.item(0).text(), flags, (int) command.item(3).integer(), tips);
     }
 }

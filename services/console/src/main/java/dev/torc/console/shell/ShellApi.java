@@ -9,6 +9,7 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.live.Watcher;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
+import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * GET  /v1/commands   what there is, with syntax and summary
- * POST /v1/command    {"command": ["INCR", "visits"]}, at the node of its key, or at "node"
+ * POST /v1/command    {"command": ["INCR", "visits"]}, at the node of its key, where its tips say, or at "node"
  * </pre>
  */
 public final class ShellApi {
@@ -64,27 +65,60 @@ public final class ShellApi {
         Commands commands = user.commands();
         byte[][] sent = words.toArray(byte[][]::new);
         byte[] key = at == null ? key(commands, info, words) : null;
-        RespValue reply;
-        Node node;
-        if (key != null && info.keepsConnection()) {
-            reply = Exchange.flag(request, "noTouch")
-                    ? commands.together(key, List.<byte[][]>of(sent)).getFirst()
-                    : commands.asApplication(key, sent);
-            node = commands.primaryOf(key);
-        } else {
-            node = at != null
-                    ? named(commands, at, info)
-                    : key != null
-                            ? commands.currentPrimaryOf(key)
-                            : commands.primaries().getFirst();
-            LocalOnly.check(user, node, info, words);
-            reply = commands.alone(node, sent);
-        }
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
-        Object shown = json(checked(reply), isTyped);
-        data.put("reply", user.isReadOnly() && info.name().equals("config|get") ? withoutSecrets(reply) : shown);
-        data.put("node", node.address());
+        List<RespValue> replies;
+        if (key != null && info.keepsConnection()) {
+            replies = List.of(checked(
+                    Exchange.flag(request, "noTouch")
+                            ? commands.together(key, List.<byte[][]>of(sent)).getFirst()
+                            : commands.asApplication(key, sent)));
+            data.put("node", commands.primaryOf(key).address());
+        } else {
+            Broadcast broadcast;
+            if (at != null) {
+                broadcast = new Broadcast(info, List.of(named(commands, at, info)));
+            } else if (key != null) {
+                broadcast = new Broadcast(info, List.of(commands.currentPrimaryOf(key)));
+            } else {
+                SlotMap map = commands.owners();
+                broadcast = Broadcast.of(info, map);
+                data.put("nodes", broadcast.nodes().stream().map(Node::address).toList());
+                data.put(
+                        "otherNodes",
+                        Broadcast.allNodes(map).size() - broadcast.nodes().size());
+            }
+            for (Node node : broadcast.nodes()) {
+                LocalOnly.check(user, node, info, words);
+            }
+            replies = broadcast.run(commands, sent);
+            data.put("node", broadcast.nodes().getFirst().address());
+        }
+        boolean hidesSecrets = user.isReadOnly() && info.name().equals("config|get");
+        data.put("reply", hidesSecrets ? withoutSecrets(replies.getFirst()) : merged(info, replies, isTyped));
         return data;
+    }
+
+    /** Returns the replies of a {@link Broadcast} as one, in JSON. */
+    private static @Nullable Object merged(CommandTable.Info info, List<RespValue> replies, boolean isTyped)
+            throws IOException {
+        String policy = info.tip("response_policy");
+        if (replies.size() > 1 && policy.equals("agg_sum")) {
+            long sum = 0;
+            for (RespValue reply : replies) {
+                sum += reply.integer();
+            }
+            return isTyped ? Map.of("integer", Long.toString(sum)) : sum;
+        }
+        if (replies.size() > 1 && policy.isEmpty() && replies.getFirst().type().hasItems()) {
+            List<@Nullable Object> items = new ArrayList<>();
+            for (RespValue reply : replies) {
+                for (RespValue item : reply.items()) {
+                    items.add(json(item, isTyped));
+                }
+            }
+            return items;
+        }
+        return json(replies.getFirst(), isTyped);
     }
 
     /** Leaves the passwords out of a reply to CONFIG GET, because they would let a read-only session change things. */

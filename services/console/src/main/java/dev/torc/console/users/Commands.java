@@ -20,6 +20,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends the commands of one request as its user: those on a key to the primary of its slot. If slots have moved, or the
@@ -28,6 +31,9 @@ import java.util.List;
  */
 public final class Commands {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** A probe of a write that has no reply after this time is held by its server. */
+    private static final long HELD_MS = 2_000;
 
     /** Heap that a byte of a reply takes at worst: as it is read, and as text for JSON. */
     private static final int TEXT_WEIGHT = 6;
@@ -89,7 +95,7 @@ public final class Commands {
      * Asks a cluster who has which slot now. Commands without a key need that: an old primary answers them without
      * MOVED, and nothing tells of a new shard.
      */
-    private SlotMap owners() throws IOException {
+    public SlotMap owners() throws IOException {
         SlotMap known = cluster().map();
         return known.isCluster() ? cluster().now() : known;
     }
@@ -175,17 +181,38 @@ public final class Commands {
 
     /**
      * Has any node queue commands after MULTI, and runs none. Returns the replies to MULTI and to them. It returns only
-     * the first if that is an error, or comes from a proxy, which queues all that it gets.
+     * the first if that is an error, or comes from a proxy, which queues all that it gets, or if the node holds writes.
      */
     List<RespValue> queued(List<byte[][]> commands) throws IOException {
         return anywhere(node -> on(node, false, client -> {
             List<RespValue> replies = client.attemptAll(List.of(words("INFO", "server"), words("MULTI")));
             boolean isProxy = replies.removeFirst().text().contains("torc_role:proxy");
             if (!isProxy && !replies.getFirst().isError()) {
-                replies.addAll(client.attemptAll(commands));
+                replies.addAll(unlessHeld(client, commands));
             }
             return replies;
         }));
+    }
+
+    /** Sends writes to any node. Returns their replies, or none if it holds writes, as during CLIENT PAUSE. */
+    List<RespValue> unlessHeld(List<byte[][]> commands) throws IOException {
+        return anywhere(node -> on(node, false, client -> unlessHeld(client, commands)));
+    }
+
+    private static List<RespValue> unlessHeld(NodeClient client, List<byte[][]> commands) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HELD_MS);
+        Future<?> closing = CompletableFuture.runAsync(
+                client::close, CompletableFuture.delayedExecutor(HELD_MS, TimeUnit.MILLISECONDS));
+        try {
+            return client.attemptAll(commands);
+        } catch (IOException e) {
+            if (System.nanoTime() - deadline < 0) {
+                throw e;
+            }
+            return List.of();
+        } finally {
+            closing.cancel(false);
+        }
     }
 
     /** Whether the user can find the nodes without the console's help, as a query has to. */

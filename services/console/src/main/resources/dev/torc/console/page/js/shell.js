@@ -1,11 +1,17 @@
 // A command line with completion and the servers' own help.
 
 import {get, post} from './api.js';
-import {confirm, h, show} from './dom.js';
+import {confirm, h, plural, show} from './dom.js';
 import {formatted, words} from './quoting.js';
 
 const LINES_MAX = 200;
 const DANGEROUS = /^(flushall|flushdb|shutdown|debug|config (set|rewrite)|acl (setuser|deluser)|invalidate (all|match)|swapdb|keys|script flush|function flush)\b/i;
+
+/** Says which of a cluster's nodes a command without a key was sent to. */
+function reach({nodes, otherNodes}) {
+  return nodes && (nodes.length > 1 ? `Sent to ${plural(nodes.length, 'node')}: ${nodes.join(', ')}`
+      : otherNodes > 0 && `Sent only to ${nodes[0]}, not to the ${plural(otherNodes, 'other node')}`);
+}
 
 export function shell(page, session) {
   let docs = [];
@@ -115,7 +121,8 @@ export function shell(page, session) {
     print('asked', line);
     try {
       const answer = await post('v1/command', {command, typed: true});
-      print('reply', formatted(command, answer.reply), answer.node);
+      const note = reach(answer);
+      print('reply', [formatted(command, answer.reply), note && h('p', {class: 'reach'}, note)], !note && answer.node);
     } catch (error) {
       print('error', error.message);
     }
