@@ -66,11 +66,14 @@ public final class RightsProbe {
 
     /** Lets a SET with a syntax error stand for all changes. Servers check rights before they look at its options. */
     private static List<RespValue> withoutQueue(User user, byte[] key, int count) throws IOException {
-        List<byte[][]> probes = new ArrayList<>(List.of(words("TYPE", key), words("SCAN", "0", "COUNT", "1")));
+        List<RespValue> replies = new ArrayList<>(
+                user.commands().anywhere(List.of(words("TYPE", key), words("SCAN", "0", "COUNT", "1"))));
         if (!user.isReadOnly()) {
-            probes.add(words("SET", key, "", "no-such-option"));
+            List<RespValue> set =
+                    user.commands().unlessHeld(List.<byte[][]>of(words("SET", key, "", "no-such-option")));
+            // A server holds a write only after it has checked the rights, so TYPE's reply can stand in.
+            replies.add(set.isEmpty() ? replies.getFirst() : set.getFirst());
         }
-        List<RespValue> replies = new ArrayList<>(user.commands().anywhere(probes));
         while (replies.size() < count) {
             replies.add(replies.getLast());
         }
