@@ -112,7 +112,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         this.managers = new Managers(watcher, options.managers);
         this.sql = new SqlApi();
         LiveApi live = new LiveApi(watcher, managers::knowledge);
-        ActionsApi actions = new ActionsApi(managers, options.backups);
+        ActionsApi actions = new ActionsApi(managers, options.backups, options.login);
         this.gate = new Gate(
                 logins,
                 List.of(

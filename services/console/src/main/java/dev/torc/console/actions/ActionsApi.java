@@ -23,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,9 +43,14 @@ public final class ActionsApi {
     private final AtomicBoolean isSaving = new AtomicBoolean();
     private final Managers managers;
     private final String backups;
+    private final List<String> login;
 
-    /** @param backups where new backups get a folder: a folder of the console's machine, or s3://BUCKET/FOLDER */
-    public ActionsApi(Managers managers, String backups) {
+    /**
+     * @param backups where new backups get a folder: a folder of the console's machine, or s3://BUCKET/FOLDER
+     * @param login the console's login options, for printed commands
+     */
+    public ActionsApi(Managers managers, String backups, List<String> login) {
+        this.login = login;
         this.managers = managers;
         this.backups = backups;
     }
@@ -67,9 +73,22 @@ public final class ActionsApi {
             throw new Problem(Problem.CONFLICT, String.valueOf(e.getMessage()));
         }
         Map<String, Object> reply = new LinkedHashMap<>();
-        reply.put("command", action.command());
+        reply.put("command", command(action, user));
         reply.put("lines", lines);
         exchange.reply(200, reply);
+    }
+
+    /** Returns the shell command that does the same to the same servers. */
+    private String command(Action action, User user) {
+        Stream<String> options = action.kind() == Action.Kind.BACKUP
+                ? Stream.concat(
+                        Stream.of("--server", user.commands().cluster().toString()), user.loginOptions(login).stream())
+                : managers.options().stream();
+        return action.command() + options.map(word -> " " + quoted(word)).collect(Collectors.joining());
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[A-Za-z0-9:/.,_-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private List<String> previewBackup() {

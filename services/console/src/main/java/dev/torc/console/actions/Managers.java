@@ -9,6 +9,7 @@ import dev.torc.console.live.Watcher;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,21 @@ public final class Managers implements AutoCloseable {
         } finally {
             acting.decrementAndGet();
         }
+    }
+
+    /** Returns the options with which {@code torc cluster} reaches the managers that {@link #act} has used. */
+    synchronized List<String> options() {
+        List<String> options = new ArrayList<>(List.of("--managers", openedWith.getOrDefault("cluster-managers", "")));
+        if (openedWith.get("cluster-name") instanceof String name) {
+            options.addAll(List.of("--cluster-name", name));
+        }
+        if (!openedWith.getOrDefault("cluster-password", "").isEmpty()) {
+            options.addAll(List.of("--password-file", "FILE"));
+        }
+        if (!openedWith.getOrDefault("cluster-tls-keys", "").isEmpty()) {
+            options.addAll(List.of("--tls-keys", "FILE", "--tls-trusted", "FILE"));
+        }
+        return options;
     }
 
     /** @throws IOException if there are no managers, or the nodes do not say where */

@@ -64,23 +64,15 @@ public final class ShieldApi {
         }
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("rules", byPattern.values().stream().map(ShieldApi::sum).toList());
-        data.putAll(Advice.of(kinds).toJson(commands.cluster().toString(), login(user, ownLogin)));
+        data.putAll(Advice.of(kinds)
+                .toJson(
+                        commands.cluster().toString(),
+                        user.loginOptions(ownLogin).toArray(String[]::new)));
         data.put("problems", problems);
         if (exchange.text("rights") != null) {
             data.put("mayChange", !user.isReadOnly() && mayChange(commands));
         }
         exchange.reply(200, data);
-    }
-
-    /** Returns the login options of a printed command. If the console has no password file, the user must name one. */
-    private static String[] login(User user, List<String> ofConsole) {
-        List<String> options = new ArrayList<>(ofConsole);
-        if (user.access().passwordToSend() != null
-                && options.stream().noneMatch(word -> word.endsWith("-password-file"))) {
-            options.addAll(options.contains("--user") ? List.of() : List.of("--user", user.name()));
-            options.addAll(List.of("--password-file", "FILE"));
-        }
-        return options.toArray(String[]::new);
     }
 
     /** Asks for a node's rules, and for a primary's kinds of keys. A replica sees no SETs. */

@@ -5,6 +5,8 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The sender of one request, whose login the servers have just accepted. It keeps no rights: it asks for each.
@@ -23,6 +25,16 @@ public record User(Credentials credentials, boolean isReadOnly, boolean isLocal,
     /** Returns the same user, whose commands go to another database. */
     public User in(int database) {
         return new User(credentials, isReadOnly, isLocal, commands.in(database));
+    }
+
+    /** Returns the login options of a printed command. If the console has no password file, the user must name one. */
+    public List<String> loginOptions(List<String> ofConsole) {
+        List<String> options = new ArrayList<>(ofConsole);
+        if (access().passwordToSend() != null && options.stream().noneMatch(word -> word.endsWith("-password-file"))) {
+            options.addAll(options.contains("--user") ? List.of() : List.of("--user", name()));
+            options.addAll(List.of("--password-file", "FILE"));
+        }
+        return options;
     }
 
     /** Asks any node for a right. */
