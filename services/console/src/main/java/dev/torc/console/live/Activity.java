@@ -1,13 +1,16 @@
 package dev.torc.console.live;
 
 import static dev.torc.nodes.NodeClient.words;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.console.http.Bytes;
 import dev.torc.console.users.Commands;
 import dev.torc.nodes.LoadMeter;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,8 +40,8 @@ final class Activity {
     /** CLIENT LIST of more clients would cost the node too much, unless somebody looks for one. */
     private static final int CLIENTS_MAX = 2_000;
 
-    private static final Set<String> CLIENT_FIELDS =
-            Set.of("id", "addr", "name", "age", "idle", "db", "cmd", "user", "tot-mem", "flags", "lib-name");
+    private static final Set<String> CLIENT_NUMBERS = Set.of("id", "age", "idle", "db", "tot-mem");
+    private static final Set<String> CLIENT_TEXTS = Set.of("addr", "name", "cmd", "user", "flags", "lib-name");
 
     private final Members.Member member;
 
@@ -68,8 +71,13 @@ final class Activity {
         Set<Members.Member> copies = view.members().shards().stream()
                 .flatMap(shard -> shard.nodes().stream().skip(1))
                 .collect(Collectors.toSet());
-        List<Activity> all = view.askAll((member, watch) ->
+        List<Activity> nodes = view.askAll((member, watch) ->
                 new Activity(member, copies.contains(member)).ask(commands, watch, !filter.isEmpty()));
+        List<Activity> proxies = view.proxies().stream()
+                .map(proxy -> new Activity(new Members.Member(proxy, false, "online"), false)
+                        .askProxy(commands, !filter.isEmpty()))
+                .toList();
+        List<Activity> all = Stream.concat(nodes.stream(), proxies.stream()).toList();
         Map<String, Object> data = new LinkedHashMap<>();
         Map<String, Object> lists = new LinkedHashMap<>();
         for (Listing listing : List.of(
@@ -83,8 +91,9 @@ final class Activity {
             lists.put(listing.name, Map.of("matches", matching.size(), "complete", isComplete));
         }
         data.put("lists", lists);
-        data.put("primaryConnections", connections(all, true));
-        data.put("replicaConnections", connections(all, false));
+        data.put("primaryConnections", connections(nodes, true));
+        data.put("replicaConnections", connections(nodes, false));
+        data.put("proxyConnections", connections(proxies, false));
         data.put("problems", all.stream().flatMap(of -> of.problems.stream()).toList());
         return data;
     }
@@ -99,10 +108,17 @@ final class Activity {
         }
 
         private static boolean contains(Object value, String lowerCase) {
-            String text = value instanceof List<?> words
-                    ? words.stream().map(String::valueOf).collect(Collectors.joining(" "))
-                    : value.toString();
-            return text.toLowerCase(Locale.ROOT).contains(lowerCase);
+            return text(value).toLowerCase(Locale.ROOT).contains(lowerCase);
+        }
+
+        /** Decodes binary data as the filter was decoded, so that the text within it is found. */
+        private static String text(Object value) {
+            return switch (value) {
+                case List<?> words -> words.stream().map(Listing::text).collect(Collectors.joining(" "));
+                case Map<?, ?> binary ->
+                    new String(Base64.getDecoder().decode(String.valueOf(binary.get("base64"))), UTF_8);
+                default -> value.toString();
+            };
         }
     }
 
@@ -157,7 +173,7 @@ final class Activity {
             }
             if (hasMany) {
                 answered.remove("clients");
-                problems.add(address + " has more than " + CLIENTS_MAX + " clients: type a filter to find one");
+                tooManyClients();
             } else {
                 clients(replies.get(3));
             }
@@ -165,6 +181,28 @@ final class Activity {
             problems.add(String.valueOf(e.getMessage()));
         }
         return this;
+    }
+
+    /** Fills the clients of a proxy. The nodes behind it provide the other lists. */
+    private Activity askProxy(Commands commands, boolean isSearch) {
+        answered.addAll(List.of("slow", "hotKeys", "bigKeys"));
+        try {
+            RespValue info = commands.ask(member.node(), words("INFO", "clients"));
+            connections = InfoReply.parse(info.text()).number("connected_clients");
+            if (connections > CLIENTS_MAX && !isSearch) {
+                tooManyClients();
+            } else {
+                clients(commands.runAt(member.node(), words("CLIENT", "LIST")));
+                answered.add("clients");
+            }
+        } catch (IOException e) {
+            problems.add("the proxy " + address + ": " + e.getMessage());
+        }
+        return this;
+    }
+
+    private void tooManyClients() {
+        problems.add(address + " has more than " + CLIENTS_MAX + " clients: type a filter to find one");
     }
 
     /** Whether a command is one of those by which replicas, consoles and monitors follow a server. */
@@ -195,7 +233,9 @@ final class Activity {
             Map<String, Object> data = new LinkedHashMap<>();
             for (String field : line.split(" ", -1)) {
                 String[] parts = field.split("=", 2);
-                if (parts.length == 2 && CLIENT_FIELDS.contains(parts[0])) {
+                if (parts.length == 2 && CLIENT_TEXTS.contains(parts[0])) {
+                    data.put(parts[0], parts[1]);
+                } else if (parts.length == 2 && CLIENT_NUMBERS.contains(parts[0])) {
                     boolean isNumber = parts[1].matches("[0-9]{1,18}");
                     data.put(parts[0], isNumber ? (Object) Long.parseLong(parts[1]) : parts[1]);
                 }

@@ -38,8 +38,8 @@ public final class LiveApi {
     /** Serves {@code /v1/cluster}. */
     public void cluster(Exchange exchange, User user) throws IOException {
         Long since = since(exchange);
-        ManagerView known = managers.get();
-        Watcher.View view = view(known);
+        Watcher.View view = watcher.view();
+        ManagerView known = managersOf(view);
         long points = since == null
                 ? 0
                 : Math.clamp((System.currentTimeMillis() - since) / Watcher.PERIOD_MS, 0, Timeline.ROUNDS_MAX);
@@ -48,25 +48,28 @@ public final class LiveApi {
         ClusterJson json = new ClusterJson(
                 view, known, node -> user.mayAt(node, Right.HOT_KEYS), node -> user.mayAt(node, Right.LARGEST_KEYS));
         Map<String, Object> data = json.toMap(since);
+        String caveat = view.members().caveat();
         data.put(
                 "advice",
-                view.members().isCluster()
+                caveat.isEmpty()
                         ? known.advice(known.showsConfiguration() && user.may(Right.OPERATE))
-                        : List.of());
+                        : List.of(Map.of("level", "warning", "text", caveat)));
         exchange.reply(200, data);
     }
 
-    private Watcher.View view(ManagerView known) throws Problem {
-        Watcher.View view = watcher.view();
+    /** Returns what the managers know, and names the shards by it. It does not apply to a view of a single server. */
+    private ManagerView managersOf(Watcher.View view) {
+        ManagerView known = view.members().isCluster() ? managers.get() : ManagerView.NONE;
         view.tracks().forEach(shard -> shard.learnName(known));
-        return view;
+        return known;
     }
 
     /** Serves {@code /v1/history}. */
     public void history(Exchange exchange, User user) throws IOException {
         long spanMs = TimeUnit.MINUTES.toMillis(exchange.number("minutes", MINUTES_MAX, MINUTES_MAX));
         String name = exchange.text("shard");
-        Watcher.View view = view(managers.get());
+        Watcher.View view = watcher.view();
+        managersOf(view);
         Track only = view.tracks().stream()
                 .filter(shard -> shard.name().equals(name))
                 .findFirst()

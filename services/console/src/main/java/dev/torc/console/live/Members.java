@@ -3,6 +3,7 @@ package dev.torc.console.live;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.ServerAddress;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -21,12 +22,17 @@ import org.jspecify.annotations.Nullable;
  * @param isCluster false for a server, which is a single shard with all slots
  * @param spares nodes in no shard
  * @param isBehindProxy whether a proxy named the nodes
+ * @param caveat says which address to use if the asked one hides a cluster; otherwise empty
  */
-record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boolean isBehindProxy) {
+record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boolean isBehindProxy, String caveat) {
     private static final Pattern REPLICA = Pattern.compile("slave[0-9]+:ip=(.+),port=([0-9]{1,5}),state=.*");
     private static final Pattern BEHIND = Pattern.compile("shard[0-9]+:primary=(.+):([0-9]{1,5}),replicas=.*");
     private static final int ANSWER_MS = 2_000;
     private static final int LAST_SLOT = 16_383;
+
+    Members(boolean isCluster, List<Shard> shards, List<Member> spares, boolean isBehindProxy) {
+        this(isCluster, shards, spares, isBehindProxy, "");
+    }
 
     /**
      * A primary and its replicas.
@@ -69,7 +75,7 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
         List<Member> nodes = inShards().stream()
                 .filter(member -> runId.apply(member.node).isEmpty() || seen.add(runId.apply(member.node)))
                 .toList();
-        return new Members(false, List.of(new Shard(shards.getFirst().slots, nodes)), spares, isBehindProxy);
+        return new Members(false, List.of(new Shard(shards.getFirst().slots, nodes)), spares, isBehindProxy, caveat);
     }
 
     /** Asks a node for the others. */
@@ -91,8 +97,38 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
             if (e.isForTheMoment() && info.contains("_mode:cluster")) {
                 throw e;
             }
-            return info.contains("torc_role:proxy") ? behind(access, asked, info) : alone(access, asked, info);
+            if (info.contains("torc_role:proxy")) {
+                return behind(access, asked, info);
+            }
+            boolean mayBeSession = info.contains("torc_version:") && info.contains("_mode:standalone");
+            return mayBeSession && nodeOfSession(client) instanceof String node
+                    ? hiding(access, asked, node)
+                    : alone(access, asked, info);
         }
+    }
+
+    /**
+     * Returns the address of the cluster node at which a proxy has opened this session, as port 6379 of {@code torc up}
+     * does. Returns null for a standalone server, or if the user may not read the settings, which alone tell them
+     * apart.
+     */
+    private static @Nullable String nodeOfSession(NodeClient client) throws IOException {
+        RespValue settings =
+                client.attempt("CONFIG", "GET", "cluster-managers", "cluster-announce-ip", "port", "tls-port");
+        if (settings.isError() || text(settings, "cluster-managers").isEmpty()) {
+            return null;
+        }
+        String host = text(settings, "cluster-announce-ip");
+        int port = Integer.parseInt(text(settings, text(settings, "port").equals("0") ? "tls-port" : "port"));
+        return new ServerAddress.Host(host.isEmpty() ? "HOST" : host, port).toString();
+    }
+
+    /** Returns an address that hides the nodes behind it as one server, with a caveat that names one of them. */
+    private static Members hiding(NodeAccess access, Node asked, String node) {
+        String caveat = "The cluster's state is unknown here, because " + asked.address()
+                + " is a port for applications, which hides the nodes. To see the state and to change the cluster, run"
+                + " 'torc console --server " + node + "' and log in with the admin password.";
+        return new Members(false, alone(access, asked, "").shards, List.of(), false, caveat);
     }
 
     /** Returns the nodes that a proxy names: those of a cluster, or the servers of its pools. */
@@ -111,7 +147,7 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
                         return new Members(true, members.shards, members.spares, true);
                     }
                 } catch (IOException e) {
-                    return alone(access, proxy, ""); // the nodes do not know the proxy's users
+                    return hiding(access, proxy, node.address()); // the nodes do not know the proxy's users
                 }
             }
             shards.add(new Shard(List.of(), List.of(new Member(node, true, "online"))));
@@ -129,7 +165,8 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
                 nodes.add(new Member(node, false, "online"));
             }
         });
-        return new Members(false, List.of(new Shard(List.of(List.of(0, LAST_SLOT)), nodes)), List.of(), false);
+        List<Member> distinct = nodes.stream().distinct().toList(); // replicas behind NAT may share an address
+        return new Members(false, List.of(new Shard(List.of(List.of(0, LAST_SLOT)), distinct)), List.of(), false);
     }
 
     /** @param name empty if the node was not named */

@@ -23,6 +23,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,8 +77,10 @@ public final class Watcher implements AutoCloseable {
      * What is known of the nodes at one moment.
      *
      * @param tracks the shards, in the order of {@code members}
+     * @param proxies the addresses that the console was given, if they are proxies in front of the members
      */
-    record View(Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline) {
+    record View(
+            Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline, List<Node> proxies) {
         /** Nodes that are asked together. */
         private static final int AT_A_TIME = 32;
 
@@ -127,17 +130,19 @@ public final class Watcher implements AutoCloseable {
         if (members == null) {
             throw new Problem(Problem.BAD_GATEWAY, problem.isEmpty() ? "the nodes have not answered yet" : problem);
         }
-        return new View(members, Map.copyOf(watches), tracks, timeline);
+        List<Node> proxies = isBehindProxy && members.isCluster() ? seeds : List.of();
+        return new View(members, Map.copyOf(watches), tracks, timeline, proxies);
     }
 
     private boolean isOutdated() {
         return members == null || logins.watching() instanceof NodeAccess access && !access.equals(askedAs);
     }
 
-    /** Returns the node of a shard that has this address, or null. */
+    /** Returns the proxy or the node of a shard that has this address, or null. */
     public @Nullable Node node(String address) throws Problem {
-        return view().members().inShards().stream()
-                .map(Members.Member::node)
+        View view = view();
+        return Stream.concat(
+                        view.proxies.stream(), view.members.inShards().stream().map(Members.Member::node))
                 .filter(node -> node.address().equals(address))
                 .findFirst()
                 .orElse(null);
