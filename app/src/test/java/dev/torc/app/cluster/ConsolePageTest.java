@@ -238,6 +238,63 @@ class ConsolePageTest {
     }
 
     @Test
+    void commandsWithoutAKeyReachAllShardsOrSayThatTheyDoNot() throws Exception {
+        browser.open(page("shell"));
+        assertThat(primaryOf("{a}")).isNotEqualTo(primaryOf("{b}"));
+        ask("{a}", "SET", "{a}all", "v");
+        ask("{b}", "SET", "{b}all", "v");
+        assertThat(typed("FLUSHALL", true)).startsWith("OK").contains("Sent to 2 nodes");
+        assertThat(List.of(ask("{a}", "DBSIZE"), ask("{b}", "DBSIZE"))).containsOnly("0");
+
+        ask("{a}", "SET", "{a}all", "v");
+        ask("{b}", "SET", "{b}all", "v");
+        assertThat(typed("DBSIZE", false)).startsWith("(integer) 2");
+        assertThat(typed("KEYS *", true)).contains("{a}all", "{b}all");
+        assertThat(typed("CONFIG SET slowlog-max-len 77", true)).contains("Sent to 4 nodes");
+        for (Node node : owners.nodes()) {
+            try (NodeClient client = ACCESS.connect(node)) {
+                assertThat(client.call("CONFIG", "GET", "slowlog-max-len")
+                                .item(1)
+                                .text())
+                        .isEqualTo("77");
+            }
+        }
+        assertThat(typed("TIME", false)).contains("not to the 3 other nodes");
+        assertThat(typed("FUNCTION LOAD \"#!lua name=lib\\nredis.register_function('f', function() end)\"", false))
+                .startsWith("\"lib\"");
+        assertThat(typed("FUNCTION DELETE lib", false)).startsWith("OK");
+    }
+
+    /** Runs a command on the command line, and returns what is printed. */
+    private String typed(String line, boolean isDangerous) throws Exception {
+        browser.type(".prompt", line);
+        browser.evaluate("document.querySelector('.log').replaceChildren();"
+                + " document.querySelector('.console-line').requestSubmit()");
+        if (isDangerous) {
+            browser.press("Run it");
+        }
+        browser.until("document.querySelector('.log .reply, .log .error')");
+        return browser.texts(".log .reply, .log .error");
+    }
+
+    @Test
+    void aClientOfAProxyIsFoundAndDisconnected() throws Exception {
+        int port = FreePort.find();
+        try (ProxyServer _ = proxy(port);
+                ConsoleServer ofProxy = consoleOf("127.0.0.1:" + port);
+                NodeClient client = ACCESS.connect(ACCESS.node("127.0.0.1", port))) {
+            client.call("CLIENT", "SETNAME", "myapp");
+            Consoles.open(browser, Consoles.url(ofProxy), "activity", "[aria-label=Clients] td");
+            browser.type("[aria-label=Filter]", "myapp");
+            browser.awaitText("[aria-label='Big keys']", "Nothing matches the filter");
+            assertThat(browser.texts("[aria-label=Clients] td")).contains("myapp");
+            browser.click("[aria-label=Clients] .drop");
+            browser.press("Disconnect");
+            browser.awaitText(".toast", "is disconnected");
+        }
+    }
+
+    @Test
     void aShardFailsOverByAButtonThatSaysWhatHappens() throws Exception {
         ask("{a}", "MSET", "left:1{a}", "1", "left:2{a}", "1");
         ask("{b}", "MSET", "right:1{b}", "1", "right:2{b}", "1");
@@ -247,6 +304,7 @@ class ConsolePageTest {
         String before = primaryAddress();
         browser.click("tr[data-shard=shard-1] .menu button");
         browser.until("document.querySelector('dialog pre')?.textContent.includes('becomes primary of shard-1')");
+        assertThat(browser.texts("dialog code")).contains(" --managers 127.0.0.1:");
         browser.press("Fail over");
         browser.until("document.querySelector('#toasts')?.textContent.includes('is primary of shard-1 now')");
         browser.until(primaryOfFirst() + " !== " + Browser.quoted(before));

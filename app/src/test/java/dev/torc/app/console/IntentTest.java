@@ -147,6 +147,14 @@ class IntentTest {
         browser.click(".found a.key");
         browser.awaitText(".about", "database 5");
         assertThat(browser.texts(".key-name")).isEqualTo("\"\\xac\\xed\\x00\\x05t\\x00\\x07cart:10\"");
+
+        try (NodeClient client = LocalServers.ACCESS.connect(node)) {
+            client.use(5);
+            client.ask("SET", "cart:40", "v");
+        }
+        open("keys", ".prefixes td");
+        browser.click(".prefixes .name");
+        browser.awaitText(".found header", "31 keys match cart:*, 30 of them after");
     }
 
     @Test
@@ -227,6 +235,168 @@ class IntentTest {
         browser.press("Discard");
         browser.awaitText(".found a.key", "k");
         assertThat(List.of(ask("GET", "k"), ask("TTL", "k"))).containsExactly("old", "-1");
+    }
+
+    private static String valueOf(String field) throws Exception {
+        return String.valueOf(browser.evaluate("document.querySelector(" + Browser.quoted(field) + ").value"));
+    }
+
+    private static void refuseToDiscard() throws Exception {
+        browser.awaitText("dialog h2", "Discard your edits?");
+        browser.press("Cancel");
+        browser.until("!document.querySelector('[aria-label^=Discard]')");
+    }
+
+    /** Presses a button, and types into a field before the reply to its command arrives. */
+    private static void typeDuring(String button, String field, String text) throws Exception {
+        browser.evaluate(DELAY + "window.delayed = 'v1/command'; document.querySelector('.about').id = 'old'");
+        browser.press(button);
+        browser.until("window.release");
+        browser.type(field, text);
+        browser.evaluate("window.delayed = undefined; release()");
+        browser.until("!document.getElementById('old')");
+    }
+
+    @Test
+    void textThatIsTypedBesideOrDuringAChangeStays() throws Exception {
+        ask("SET", "k", "old");
+        open("keys/k", ".about");
+        browser.type("[inputmode]", "90");
+        browser.type("main textarea", "first");
+        typeDuring("Save", "main textarea", "second");
+        assertThat(List.of(ask("GET", "k"), valueOf("main textarea"), valueOf("[inputmode]")))
+                .containsExactly("first", "second", "90");
+        browser.press("Save");
+        await().atMost(Duration.ofMinutes(1)).until(() -> ask("GET", "k").equals("second"));
+
+        ask("RPUSH", "jobs", "a");
+        open("keys/jobs", ".values");
+        browser.type(".add input", "b");
+        typeDuring("Add", ".add input", "c");
+        assertThat(browser.texts(".values .cell") + " " + valueOf(".add input")).isEqualTo("a|b c");
+    }
+
+    @Test
+    void textOutlastsTheSession() throws Exception {
+        ask("SET", "k", "old");
+        ask("ACL", "SETUSER", "ann", "on", ">secret", "~*", "+@all");
+        try (ConsoleServer other = Consoles.of(node.address())) {
+            Consoles.open(browser, Consoles.url(other), "keys/k", ".about");
+            browser.press("default");
+            Consoles.logIn(browser, "ann", "secret");
+            browser.type("main textarea", "typed");
+            ask("ACL", "SETUSER", "ann", "resetpass", ">newer");
+            browser.press("Save");
+            Consoles.logIn(browser, "ann", "newer");
+            browser.until("!document.querySelector('.login')");
+            browser.press("Save");
+            browser.awaitText(".toast.done", "is changed");
+            assertThat(ask("GET", "k")).isEqualTo("typed");
+        }
+    }
+
+    @Test
+    void escapeAndAnotherTypeAskFirst() throws Exception {
+        ask("HSET", "user", "city", "Bern");
+        open("keys/user", ".values");
+        browser.click(".values button.cell");
+        browser.type(".values textarea", "Basel");
+        browser.key("Escape", 27);
+        refuseToDiscard();
+        assertThat(valueOf(".values textarea")).isEqualTo("Basel");
+
+        open("keys", ".found header");
+        browser.press("New key …");
+        browser.type("dialog textarea", "typed");
+        browser.key("Escape", 27);
+        refuseToDiscard();
+        browser.evaluate("(field => { field.value = 'hash'; field.dispatchEvent(new Event('change')); })"
+                + "(document.querySelector('dialog select'))");
+        refuseToDiscard();
+        assertThat(valueOf("dialog select") + " " + valueOf("dialog textarea")).isEqualTo("string typed");
+    }
+
+    @Test
+    void aRowThatSomeoneHasChangedIsNotRemoved() throws Exception {
+        for (String command : List.of("HSET k f %d", "ZADD k %d m")) {
+            ask(command.formatted(1).split(" ", -1));
+            open("keys/k", ".values");
+            ask(command.formatted(2).split(" ", -1));
+            browser.click(".values .drop");
+            browser.awaitText(".toast.failed", "has changed");
+
+            open("keys/k", ".values");
+            browser.click(".values .drop");
+            browser.awaitText("main", "There is no such key");
+        }
+    }
+
+    @Test
+    void moreRowsRepeatNoneAndOutlastAChange() throws Exception {
+        ask("EVAL", "for i = 1, 250 do redis.call('RPUSH', 'jobs', i) end return 'done'", "0");
+        open("keys/jobs", ".values");
+        ask("LPUSH", "jobs", "x", "y");
+        browser.press("Show more");
+        browser.until("document.querySelectorAll('.values .cell').length === 200");
+        assertThat(browser.texts(".values .cell").split("\\|", -1)).doesNotHaveDuplicates();
+
+        browser.click(".values tr:nth-child(150) .drop");
+        browser.awaitText(".about", "251 elements");
+        assertThat(browser.texts(".values .cell").split("\\|", -1)).hasSize(200).doesNotContain("148");
+    }
+
+    @Test
+    void aRetypedTtlIsSetAndABlankElementIsNot() throws Exception {
+        ask("RPUSH", "jobs", "a");
+        ask("EXPIRE", "jobs", "5000");
+        open("keys/jobs", ".values");
+        ask("EXPIRE", "jobs", "1000");
+        browser.press("Add");
+        browser.type("[inputmode]", valueOf("[inputmode]"));
+        browser.press("Set");
+        browser.awaitText(".toast", "is changed");
+        await().atMost(Duration.ofMinutes(1)).until(() -> Long.parseLong(ask("TTL", "jobs")) > 1000);
+        assertThat(ask("LLEN", "jobs")).isEqualTo("1");
+    }
+
+    @Test
+    void aNameFindsOneKey() throws Exception {
+        ask("MSET", "sp", "v", "sp ", "v", "", "v");
+        for (List<String> typedAndShown :
+                List.of(List.of("sp ", "\"sp \""), List.of("sp", "sp"), List.of("\"\"", "\"\""))) {
+            open("keys", ".found a.key");
+            find(typedAndShown.getFirst());
+            browser.awaitText(".found header", "1 key has this name.");
+            assertThat(browser.texts(".found a.key")).isEqualTo(typedAndShown.getLast());
+        }
+    }
+
+    @Test
+    void invisibleCharactersAndTheWordsOfSlowRequestsAreShown() throws Exception {
+        ask("HSET", "h", "a\ufe0f", "one \ntwo", "a\u3164", "[\"x\u200b\"]");
+        open("keys/h", ".values");
+        browser.click(".json summary");
+        browser.awaitText(".json .string", "\"x\\u200b\"");
+        assertThat(browser.texts(".values td")).contains("a\\xef\\xb8\\x8f", "a\\xe3\\x85\\xa4", "one \\ntwo");
+
+        ask("CONFIG", "SET", "slowlog-log-slower-than", "0");
+        ask("SET", "a b", "c");
+        ask("CONFIG", "SET", "slowlog-log-slower-than", "10000");
+        open("activity", "[aria-label='Slow requests'] td");
+        assertThat(browser.texts("[aria-label='Slow requests'] code")).containsIgnoringCase("set \"a b\" c");
+    }
+
+    @Test
+    void onlyTheRealKeyColumnOfAQueryHasLinks() throws Exception {
+        for (String query : List.of("select key from keys where key like 'key%'", "select upper(key) as key")) {
+            open("sql", ".sql textarea");
+            browser.evaluate(
+                    "window.fetch = async () => new Response('{\"columns\": [\"key\"], \"rows\": [[\"K\"]]}')");
+            browser.type(".sql textarea", query);
+            browser.press("Run");
+            browser.awaitText(".result td", "K");
+            assertThat(browser.texts(".result a")).isEqualTo(query.contains("upper") ? "" : "K");
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.torc.console.RunningConsole.basic;
 import static dev.torc.console.RunningConsole.map;
 import static dev.torc.nodes.LocalServers.ask;
 import static dev.torc.nodes.NodeClient.words;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -186,6 +187,40 @@ class TrueFiguresTest {
         } finally {
             clients.forEach(NodeClient::close);
         }
+    }
+
+    @Test
+    void theFilterFindsTextInBinaryNamesAndClientsWithNumbersAsNames() throws Exception {
+        console.ask("CONFIG", "SET", "slowlog-log-slower-than", "0");
+        try (NodeClient client = LocalServers.ACCESS.connect(primary)) {
+            client.call("CLIENT", "SETNAME", "007");
+            client.ask("SET", "\u00ac\u00edcart:17".getBytes(ISO_8859_1), "x".repeat(1 << 20));
+            assertThat(console.get("/v1/activity?filter=007").get("clients").toString())
+                    .contains("name=007");
+        }
+        for (String list : List.of("bigKeys", "slow")) {
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat((List<?>)
+                                    console.get("/v1/activity?filter=cart").get(list))
+                            .hasSize(1));
+            assertThat((List<?>) console.get("/v1/activity?filter=base64").get(list))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aLoginWorksWhileWritesAreHeld() throws Exception {
+        console.ask("CLIENT", "PAUSE", "60000", "WRITE");
+        assertThat(console.get("/v1/session?commands").get("commands").toString())
+                .contains("SCAN", "SET");
+        console.ask("CLIENT", "UNPAUSE");
+    }
+
+    @Test
+    void theEquivalentCommandNamesTheServer() throws Exception {
+        assertThat(map(console.json("POST", "/v1/actions", "{\"action\": \"backup\", \"preview\": true}"))
+                        .get("command"))
+                .isEqualTo("torc backup --to DIR --server " + primary.address());
     }
 
     @Test

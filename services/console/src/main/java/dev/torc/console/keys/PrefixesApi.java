@@ -1,6 +1,7 @@
 package dev.torc.console.keys;
 
 import static dev.torc.nodes.NodeClient.words;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.torc.console.http.Exchange;
 import dev.torc.console.live.Watcher;
@@ -15,8 +16,9 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.terminal.Json;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Serves {@code GET /v1/prefixes}: the report of {@code torc prefixes}, or a sample where no server has one. */
 public record PrefixesApi(Watcher watcher) {
@@ -44,16 +46,19 @@ public record PrefixesApi(Watcher watcher) {
         long keys = databases.stream().mapToLong(Database::keys).sum();
         PrefixSample sample = new PrefixSample();
         boolean isEstimated = false;
+        double largestWeight = 1;
         for (Database database : databases) {
             Commands there = commands.in(database.number());
             long wanted = Math.ceilDiv(samples * database.keys(), Math.max(1, keys));
             KeyScan scan = new KeyScan(List.of(database.node()), null, there::runAt);
-            List<byte[]> names = new ArrayList<>();
-            while (!scan.isDone() && (names.size() < wanted || keys <= samples)) {
-                names.addAll(scan.next(Math.clamp(wanted, 1, PIECE)));
+            Map<String, byte[]> found = new LinkedHashMap<>(); // SCAN may return a key twice
+            while (!scan.isDone() && (found.size() < wanted || keys <= samples)) {
+                scan.next(Math.clamp(wanted, 1, PIECE)).forEach(name -> found.put(new String(name, ISO_8859_1), name));
             }
+            List<byte[]> names = List.copyOf(found.values());
             isEstimated |= !scan.isDone();
             double weight = scan.isDone() ? 1 : (double) database.keys() / names.size();
+            largestWeight = Math.max(largestWeight, weight);
             for (int from = 0; from < names.size(); from += PIECE) {
                 measure(there, database, names.subList(from, Math.min(names.size(), from + PIECE)), weight, sample);
             }
@@ -62,7 +67,8 @@ public record PrefixesApi(Watcher watcher) {
                 .put("groups", sample.rows().stream().map(PrefixUsage::json).toList())
                 .put("missing", List.of())
                 .put("sampled", true)
-                .put("estimated", isEstimated);
+                .put("estimated", isEstimated)
+                .put("weight", largestWeight);
     }
 
     /** Leaves out keys that have gone, or that the user may not read. */

@@ -1,9 +1,10 @@
 // Hot keys, big keys, slow requests and clients of all nodes.
 
-import {get, newestOnly, post, repeat} from './api.js';
+import {encoded, get, newestOnly, post, repeat} from './api.js';
+import {unquoted} from './quoting.js';
 import {remedies} from './remedies.js';
 import {
-  attempt, bytes, clock, confirm, duration, h, keyOfAnyDatabase, micros, number, redraw, show, text, toast,
+  attempt, bytes, clock, confirm, duration, h, keyOfAnyDatabase, micros, number, redraw, show, text, toast, word,
 } from './dom.js';
 
 /** Wait after a keystroke before the nodes are asked. */
@@ -47,7 +48,7 @@ export function activity(page, session) {
           [keyOfAnyDatabase(entry), bytes(entry.bytes), entry.node]),
         panel('slow', 'Slow requests', 'The slow log has no request on data.', ['When', 'Took', 'Command', 'Client', 'Node'], entry => [
           clock(entry.at), micros(entry.micros),
-          h('code', {title: entry.command.map(text).join(' ')}, entry.command.map(text).join(' ').slice(0, 120)),
+          h('code', {title: entry.command.map(word).join(' ')}, entry.command.map(word).join(' ').slice(0, 120)),
           entry.client, entry.node], true),
         panel('clients', 'Clients', 'There are no clients.',
             ['Address', 'User', 'Last command', 'Idle', 'Connected', 'Memory', 'Node', ''], entry => [
@@ -55,7 +56,8 @@ export function activity(page, session) {
               bytes(entry['tot-mem'] ?? 0), entry.node,
               session.may('CLIENT') && h('button', {class: 'drop', title: 'Disconnect', 'aria-label': `Disconnect ${entry.addr}`,
                 onclick: () => disconnect(entry)}, '×')], true,
-            `${number(data.primaryConnections)} on primaries, ${number(data.replicaConnections)} on replicas`));
+            `${number(data.primaryConnections)} on primaries, ${number(data.replicaConnections)} on replicas`
+                + (data.proxyConnections > 0 ? `, ${number(data.proxyConnections)} on proxies` : '')));
   }
 
   async function disconnect(client) {
@@ -72,7 +74,7 @@ export function activity(page, session) {
     const wanted = filter.value.trim();
     let data;
     try {
-      data = await newest(() => get(`v1/activity?filter=${encodeURIComponent(wanted)}`));
+      data = await newest(() => get(`v1/activity?filter=${encoded(unquoted(wanted))}`));
     } catch (error) {
       show(problems, h('div', {class: 'notice bad'}, error.message));
     }

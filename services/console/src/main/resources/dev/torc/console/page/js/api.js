@@ -27,7 +27,9 @@ async function send(method, path, body, revive = exact, headers = {}) {
   try {
     reply = JSON.parse(await response.text(), revive);
   } catch {
-    reply = {error: response.statusText};
+    reply = {error: response.status === 414
+        ? 'the name is too long for the reverse proxy (expected: larger large_client_header_buffers in nginx)'
+        : response.statusText};
   }
   if (!response.ok) {
     if (response.status === 401 && path !== 'v1/session') {

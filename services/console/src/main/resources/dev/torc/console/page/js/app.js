@@ -103,12 +103,8 @@ function open() {
 
 // ---- login
 
-async function login(message) {
-  end();
-  end = () => {};
-  const before = session;
-  session = undefined;
-  frame();
+/** @param done runs once the console has accepted the login */
+function loginForm(message, done, extraButton) {
   const error = h('p', {class: 'error', role: 'alert'}, message);
   const form = h('form', {class: 'login card', onsubmit: async event => {
     event.preventDefault();
@@ -118,7 +114,7 @@ async function login(message) {
     try {
       await post('v1/session', {
         user: data.get('user'), password: data.get('password'), readOnly: data.get('look') === 'on'});
-      await start();
+      await done();
     } catch (failure) {
       error.textContent = failure.message;
     } finally {
@@ -132,12 +128,49 @@ async function login(message) {
   h('label', {class: 'check'}, h('input', {name: 'look', type: 'checkbox'}), 'Read-only session'),
   error,
   h('button', {class: 'main'}, 'Log in'),
-  before && h('button', {type: 'button', class: 'plain', onclick: async () => {
+  extraButton);
+  return form;
+}
+
+function login(message) {
+  end();
+  end = () => {};
+  const before = session;
+  session = undefined;
+  frame();
+  const form = loginForm(message, start, before && h('button', {type: 'button', class: 'plain', onclick: async () => {
     await attempt(() => remove('v1/session'));
     await start();
   }}, 'Log out'));
   show(main, form);
   form.elements.user.focus();
+}
+
+/** Asks for a new login. If the page may hold typed text, it stays, and the form opens in a dialog above it. */
+function sessionEnded() {
+  const message = 'Your session has ended.';
+  if (!session || document.querySelector('.login')) {
+    return;
+  }
+  if (!hasEdits() && !document.querySelector('dialog[open] input, .sql textarea')) {
+    login(message);
+    return;
+  }
+  const dialog = h('dialog', {class: 'sheet', 'aria-label': 'Log in', onclose: () => dialog.remove()},
+      loginForm(`${message} What you have typed is kept.`, async () => {
+        const next = await sessionFor();
+        dialog.close();
+        if (next.user !== session.user && await mayDiscardEdits(document.body)) {
+          document.querySelectorAll('dialog[open]').forEach(other => other.close());
+          session = next;
+          open();
+        } else {
+          Object.assign(session, next); // the pages keep their state by this object
+          frame();
+        }
+      }));
+  document.body.append(dialog);
+  dialog.showModal();
 }
 
 async function start() {
@@ -146,7 +179,7 @@ async function start() {
     open();
   } catch (error) {
     if (error.status === 401) {
-      await login();
+      login();
     } else {
       frame();
       show(main, h('div', {class: 'card problem'},
@@ -167,7 +200,7 @@ window.addEventListener('hashchange', async event => {
     history.pushState(null, '', event.oldURL);
   }
 });
-window.addEventListener('beforeunload', event => hasEdits() && event.preventDefault());
-window.addEventListener('torc-login', () => session && login('Your session has ended.'));
+window.addEventListener('beforeunload', event => hasEdits(document.body) && event.preventDefault());
+window.addEventListener('torc-login', sessionEnded);
 paint();
 start();

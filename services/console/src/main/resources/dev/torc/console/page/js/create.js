@@ -1,7 +1,7 @@
 // The dialog for a new key of any type.
 
 import {create, keyPath} from './api.js';
-import {h, keyPage, show, text, toast, typedSeconds} from './dom.js';
+import {confirmDiscard, h, hasEdits, keyPage, markEdited, mayDiscardEdits, show, text, toast, typedSeconds} from './dom.js';
 
 /** The servers' name for the type of JSON documents. */
 export const DOCUMENT = 'ReJSON-RL';
@@ -46,7 +46,7 @@ function elements(columns) {
 /** Asks for a key, creates it, and opens it. A key that exists is never replaced. */
 export function newKey(session, db, name = '') {
   const key = h('input', {name: 'key', value: name, required: true, autocomplete: 'off', spellcheck: 'false'});
-  const type = h('select', {name: 'type', onchange: drawValue},
+  const type = h('select', {name: 'type', onchange: changeType},
       allowedTypes(session).map(([id, about]) => h('option', {value: id}, about.name)));
   const area = h('textarea', {name: 'value', rows: 6, spellcheck: 'false'});
   const ttl = h('input', {name: 'ttl', placeholder: 'never; or 90, 15m, 2h, 10d', autocomplete: 'off'});
@@ -54,7 +54,30 @@ export function newKey(session, db, name = '') {
   const content = h('div');
   const error = h('p', {class: 'error', role: 'alert'});
 
+  let drawnType;
+
+  /** Strings and documents share their field. Any other change of the type needs new ones. */
+  async function changeType() {
+    if (TYPES[drawnType].columns || TYPES[type.value].columns) {
+      if (hasEdits(content) && !await confirmDiscard()) {
+        type.value = drawnType;
+        return;
+      }
+      area.value = '';
+      area.removeAttribute('data-edited');
+    }
+    drawValue();
+  }
+
+  async function escape(event) {
+    event.preventDefault();
+    if (await mayDiscardEdits(dialog)) {
+      dialog.close();
+    }
+  }
+
   function drawValue() {
+    drawnType = type.value;
     const {columns} = TYPES[type.value];
     error.textContent = '';
     show(content, columns
@@ -80,12 +103,16 @@ export function newKey(session, db, name = '') {
 
   async function submit(event) {
     event.preventDefault();
+    const focused = document.activeElement;
+    event.target.inert = true; // text that is typed from now on would not be saved
     try {
       await create(keyPath(key.value, db), {
         ...typed(), ttl: ttl.value.trim() ? typedSeconds(ttl.value.trim()) : undefined,
         tags: tags.value.split(',').map(tag => tag.trim()).filter(Boolean)});
     } catch (failure) {
       error.textContent = failure.message;
+      event.target.inert = false;
+      focused.focus();
       return;
     }
     dialog.close();
@@ -93,8 +120,10 @@ export function newKey(session, db, name = '') {
     location.hash = keyPage(key.value, db);
   }
 
-  const dialog = h('dialog', {class: 'sheet', 'aria-label': 'New key', onclose: () => dialog.remove()},
-      h('form', {onsubmit: submit},
+  // Browsers let a page refuse only the first of several cancel events, so the key itself is handled too.
+  const dialog = h('dialog', {class: 'sheet', 'aria-label': 'New key', onclose: () => dialog.remove(),
+    oncancel: escape, onkeydown: event => event.key === 'Escape' && escape(event)},
+      h('form', {onsubmit: submit, oninput: event => event.target !== type && markEdited(event)},
           h('h2', {}, db > 0 ? `New key in database ${db}` : 'New key'),
           h('div', {class: 'body create'},
               h('div', {class: 'pair'}, h('label', {}, 'Name', key), h('label', {}, 'Type', type)),

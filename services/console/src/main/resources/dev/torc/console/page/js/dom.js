@@ -142,7 +142,7 @@ export function typedSeconds(typed) {
 }
 
 /** Matches what cannot be seen, or be told from a space. */
-const INVISIBLE = /(?! )[\p{C}\p{Z}]/gu;
+const INVISIBLE = /(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/gu;
 
 /** Matches text that is empty, has a space at an end, or could be taken for an escaped one. */
 const AMBIGUOUS = /^$|^\s|\s$|^"(?:| .*|.* |.*\\.*)"$/;
@@ -155,11 +155,21 @@ const hexByte = byte => `\\x${byte.toString(16).padStart(2, '0')}`;
  * quoted and escaped, so that it can be typed as in redis-cli.
  */
 export function text(value) {
-  const source = isBinary(value) ? atob(value.base64) : String(value);
-  if (!isBinary(value) && source.search(INVISIBLE) < 0 && !AMBIGUOUS.test(source)) {
-    return source;
-  }
-  const inner = source.replace(/["\\]/g, '\\$&');
+  return isBinary(value) || String(value).search(INVISIBLE) >= 0 || AMBIGUOUS.test(value) ? escaped(value) : String(value);
+}
+
+/** Like text, for one of several words that are separated by spaces. */
+export function word(value) {
+  return !isBinary(value) && /[ "']/.test(value) ? escaped(value) : text(value);
+}
+
+/** Returns a string literal of JSON in which the invisible characters are escaped. */
+export function jsonText(literal) {
+  return literal.replace(INVISIBLE, c => c.split('').map(unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`).join(''));
+}
+
+function escaped(value) {
+  const inner = (isBinary(value) ? atob(value.base64) : String(value)).replace(/["\\]/g, '\\$&');
   return `"${isBinary(value)
       ? inner.replace(/[^ -~]/g, c => ESCAPED[c] ?? hexByte(c.charCodeAt(0)))
       : inner.replace(INVISIBLE, c => ESCAPED[c] ?? Array.from(new TextEncoder().encode(c), hexByte).join(''))}"`;
@@ -167,7 +177,7 @@ export function text(value) {
 
 /** Like text, for a place that shows the line breaks within a value as such. */
 export function textOfLines(value) {
-  const oneLine = !isBinary(value) && value.replaceAll('\n', ' ');
+  const oneLine = !isBinary(value) && !value.includes(' \n') && value.replaceAll('\n', ' ');
   return oneLine && text(oneLine) === oneLine ? value : text(value);
 }
 
@@ -239,12 +249,21 @@ export function confirm(title, body, label, isDangerous = false) {
   });
 }
 
-/** Whether the page has typed text that is not saved, outside a form. Such fields have the attribute data-edited. */
-export function hasEdits(except) {
-  return [...document.querySelectorAll('main [data-edited]')].some(field => !except?.contains(field));
+/** Marks a field as holding text that is not saved, unless it is empty. It is a handler of input events. */
+export function markEdited({target}) {
+  target.toggleAttribute('data-edited', target.value !== '');
 }
 
-/** Asks before such text is lost. Returns a promise of true or false. */
-export async function mayDiscardEdits(except) {
-  return !hasEdits(except) || confirm('Discard your edits?', h('p', {}, 'What you have typed is not saved.'), 'Discard', true);
+/** Whether an element has typed text that is not saved. Such fields have the attribute data-edited. */
+export function hasEdits(scope = document.getElementById('main')) {
+  return scope.querySelector('[data-edited]') !== null;
+}
+
+export function confirmDiscard() {
+  return confirm('Discard your edits?', h('p', {}, 'What you have typed is not saved.'), 'Discard', true);
+}
+
+/** Asks before an element's unsaved text is lost. Returns a promise of true or false. */
+export async function mayDiscardEdits(scope) {
+  return !hasEdits(scope) || confirmDiscard();
 }

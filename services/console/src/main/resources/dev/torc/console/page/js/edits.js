@@ -65,9 +65,27 @@ export function setField(at, field, was, now) {
   return script(at, SET_FIELD, field, was, now);
 }
 
+const REMOVE_FIELD = `-- remove a field of a hash
+if redis.call('HGET', KEYS[1], ARGV[1]) ~= ARGV[2] then return false end
+return redis.call('HDEL', KEYS[1], ARGV[1])`;
+
+export function removeField(at, field, was) {
+  return script(at, REMOVE_FIELD, field, was);
+}
+
+const SAME_SCORE = `local score = redis.call('ZSCORE', KEYS[1], ARGV[1])
+if not score or score ~= ARGV[2] and tonumber(score) ~= tonumber(ARGV[2]) then return false end`;
+
+const REMOVE_SCORED = `-- remove a member of a sorted set
+${SAME_SCORE}
+return redis.call('ZREM', KEYS[1], ARGV[1])`;
+
+export function removeScored(at, member, was) {
+  return script(at, REMOVE_SCORED, member, was);
+}
+
 const SET_SCORE = `-- change a score
-local score = redis.call('ZSCORE', KEYS[1], ARGV[1])
-if not score or score ~= ARGV[2] and tonumber(score) ~= tonumber(ARGV[2]) then return false end
+${SAME_SCORE}
 return redis.pcall('ZADD', KEYS[1], 'XX', ARGV[3], ARGV[1])`;
 
 export function setScore(at, member, was, now) {

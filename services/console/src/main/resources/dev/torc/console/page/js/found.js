@@ -2,23 +2,13 @@
 
 import {encoded, get, newestOnly, sessionFor} from './api.js';
 import {canCreate, newKey, TYPES} from './create.js';
-import {bytes, duration, h, isBinary, keyLink, keyPage, plural, show, text} from './dom.js';
-import {words} from './quoting.js';
+import {bytes, duration, h, isBinary, keyLink, keyPage, number, plural, show, text} from './dom.js';
+import {unquoted} from './quoting.js';
 
 const NATURAL_ORDER = new Intl.Collator('en', {numeric: true});
 
 /** The pattern of what Java's serializer writes before a string, with escapes. The last two bytes are its length. */
 const JAVA_STRING = '\\xac\\xed\\x00\\x05t??';
-
-/** Returns the bytes that a text in quotes stands for, as the page shows names with escapes, or else the text. */
-function unquoted(typed) {
-  try {
-    const all = typed.startsWith('"') ? words(typed) : [];
-    return all.length === 1 ? all[0] : typed;
-  } catch {
-    return typed;
-  }
-}
 
 /**
  * Creates the search. It keeps its results while a key is shown in its place.
@@ -29,8 +19,14 @@ export function keySearch(session, deleteAll) {
   const newest = newestOnly();
   const mayList = session.may('SCAN');
 
-  /** The last search: {db, typed, pattern, type}, with the entries by their text and the position of the next page. */
+  /**
+   * The last search: {db, typed, pattern, type}, with the entries by their text. `pending` has the patterns that are
+   * not scanned to their end, and `next` is the position in the first of them.
+   */
   let shown;
+
+  /** The prefix that was clicked last: {typed, serialized}. */
+  let prefix;
   const list = h('div', {class: 'found'},
       !mayList && h('p', {class: 'muted'}, 'Your user may not list keys (SCAN). Type the name of one.'));
   const input = h('input', {type: 'search', placeholder: mayList ? 'user:* or an exact name' : 'Exact key name',
@@ -53,55 +49,78 @@ export function keySearch(session, deleteAll) {
 
   function find() {
     const typed = input.value;
-    return load({db: db(), typed, pattern: unquoted(typed.trim()) || '*', type: type.value, entries: new Map()});
+    const pattern = typed.trim() ? unquoted(typed.trim()) : '*';
+    const serialized = prefix?.typed === typed ? prefix.serialized : undefined;
+    return load({
+      db: db(), typed, pattern, serialized, pending: serialized ? [pattern, serialized] : [pattern], type: type.value,
+      entries: new Map()});
   }
 
   /** Adds a page to a search. A name with brackets or backslashes does not match itself, so it is looked up too. */
   async function load(search) {
-    const names = search.next || !search.typed ? [] : [search.typed, search.pattern];
-    const isName = !isBinary(search.pattern) && !/[*?[\\]/.test(search.pattern);
+    const [scanned, ...later] = search.pending;
+    const names = search.isBegun || !search.typed ? [] : [...new Set([search.typed, search.pattern])];
+    const isName = !search.serialized && !isBinary(search.pattern) && !/[*?[\\]/.test(search.pattern);
     let page;
     try {
       page = await newest(async () => {
-        const found = await get(`v1/keys?count=100&db=${search.db}&match=${encoded(search.pattern)}`
+        const found = await get(`v1/keys?count=100&db=${search.db}&match=${encoded(scanned)}`
             + `${search.type && `&type=${search.type}`}&next=${search.next ?? ''}`
             + names.map(name => `&exact=${encoded(name)}`).join(''));
-        const isMissing = isName && !search.type && found.keys.length === 0 && found.exact?.length === 0;
+        const isMissing = isName && search.pattern && !search.type && found.keys.length === 0 && found.exact?.length === 0;
         return {...found, rights: isMissing && await sessionFor(search.pattern, search.db)};
       });
     } catch (error) {
       shown = undefined;
       show(list, h('div', {class: 'notice bad', role: 'alert'}, error.message));
     }
-    if (page) {
-      page.exact?.forEach(entry => search.entries.set(text(entry.key), entry));
-      page.keys.forEach(entry => search.entries.set(text(entry.key), {...entry, isMatch: true}));
-      shown = {...search, isName, rights: page.rights, next: isName && search.entries.size > 0 ? undefined : page.next};
+    if (!page) {
+      return;
+    }
+    // A text names one key: the one that is displayed so, or else the one with exactly these characters.
+    const named = page.exact?.find(entry => text(entry.key) === search.typed) ?? page.exact?.[0];
+    if (named) {
+      search.entries.set(text(named.key), named);
+    }
+    for (const entry of isName && named ? [] : page.keys) {
+      search.entries.set(text(entry.key), {...entry, isMatch: true, isSerialized: scanned === search.serialized});
+    }
+    const now = {...search, isBegun: true, isName, rights: page.rights, next: page.next,
+      pending: page.next ? search.pending : later};
+    if (!page.next && later.length > 0) {
+      await load(now);
+    } else {
+      shown = now;
       draw();
     }
   }
 
-  function summary(matches, named) {
-    const {pattern, next, isName, rights} = shown;
-    if (matches + named === 0) {
+  function summary(entries) {
+    const {typed, pattern, next, isName, rights} = shown;
+    if (entries.length === 0) {
       return rights && !rights.may('TYPE') ? 'Your user may not read a key of this name.'
           : `No key ${shown.type && 'of this type '}${isName ? 'has this name' : 'matches'}${next && !isName ? ' so far' : ''}.`;
     }
-    return isName || matches === 0 ? `${plural(matches + named, 'key has', 'keys have')} this name.`
-        : `${next ? 'At least ' : ''}${plural(matches, 'key matches', 'keys match')} ${text(pattern)}`
-          + (named > 0 ? `, and ${plural(named, 'has', 'have')} this name` : '');
+    const matches = entries.filter(entry => entry.isMatch).length;
+    const serialized = entries.filter(entry => entry.isSerialized).length;
+    if (isName || matches === 0) {
+      return `1 key has this name${typed !== typed.trim() && entries[0].key !== typed ? ', without the spaces around it' : ''}.`;
+    }
+    return `${next ? 'At least ' : ''}${plural(matches, 'key matches', 'keys match')} ${text(pattern)}`
+        + (serialized > 0 ? `, ${number(serialized)} of them after the header of Java’s serializer` : '')
+        + (entries.length > matches ? ', and 1 has this name' : '');
   }
 
   function draw() {
     const {pattern, next, isName, rights} = shown;
     // SCAN returns keys in hash order. This puts user:2 before user:10.
     const entries = [...shown.entries].sort(([one], [other]) => NATURAL_ORDER.compare(one, other)).map(([, entry]) => entry);
-    const matches = entries.filter(entry => entry.isMatch).length;
+    const matched = new Set(entries.filter(entry => entry.isMatch).map(entry => entry.isSerialized ? shown.serialized : pattern));
     show(list,
-        h('header', {}, h('p', {class: 'muted'}, summary(matches, entries.length - matches)),
+        h('header', {}, h('p', {class: 'muted'}, summary(entries)),
             // A pattern deletes keys of all types, so it would delete more than a list of one type shows.
-            session.may('INVALIDATE') && pattern !== '*' && matches > 0 && !isName && !shown.type
-                && h('button', {class: 'danger small', onclick: () => deleteAll(pattern)}, 'Delete them all …'),
+            session.may('INVALIDATE') && pattern !== '*' && matched.size === 1 && !isName && !shown.type
+                && h('button', {class: 'danger small', onclick: () => deleteAll(...matched)}, 'Delete them all …'),
             rights && canCreate(rights)
                 && h('button', {class: 'plain', onclick: () => newKey(rights, shown.db, pattern)}, 'Create it …')),
         entries.length > 0 && h('div', {class: 'scroll'}, h('table', {class: 'list'},
@@ -119,21 +138,14 @@ export function keySearch(session, deleteAll) {
     /** Searches again for what is typed. */
     find: () => mayList && find(),
 
-    /** Searches for a prefix's pattern. A prefix omits the header of Java's serializer, so that is tried next. */
-    async findPrefix(pattern, inDatabase) {
-      const plain = text(pattern);
-      input.value = plain;
+    /** Searches for a prefix's pattern. A prefix also counts the names that begin with the header of Java's serializer. */
+    findPrefix(pattern, inDatabase) {
+      input.value = text(pattern);
       database.value = inDatabase;
       type.value = '';
-      await find();
-      if (pattern !== '*' && shown?.typed === plain && shown.entries.size === 0) {
-        const serialized = `"${JAVA_STRING}${pattern.replace(/["\\]/g, '\\$&')}"`;
-        const probe = await get(`v1/keys?count=1&db=${inDatabase}&match=${encoded(unquoted(serialized))}`);
-        if (probe.keys.length > 0 && input.value === plain) {
-          input.value = serialized;
-          await find();
-        }
-      }
+      prefix = pattern === '*' ? undefined
+          : {typed: input.value, serialized: unquoted(`"${JAVA_STRING}${pattern.replace(/["\\]/g, '\\$&')}"`)};
+      return find();
     },
 
     /** Whether the list has a key, and so is worth going back to. */

@@ -1,6 +1,6 @@
 // JSON as a tree. It shows the tokens as they are stored: JSON.parse would round numbers, and sort or drop names.
 
-import {h, plural} from './dom.js';
+import {h, jsonText, plural} from './dom.js';
 import {TOKEN} from './editor.js';
 
 /** Members that are drawn at a time. */
@@ -20,7 +20,7 @@ function parse(source) {
     } else if (token === ',' || token === ':') {
       continue;
     } else if (parent.token === '{' && name === undefined) {
-      name = token;
+      name = jsonText(token);
     } else {
       const isBranch = token === '{' || token === '[';
       const node = {name: name ?? parent.members.length, token, members: isBranch ? [] : undefined};
@@ -37,7 +37,8 @@ function parse(source) {
 function draw(node, levels) {
   const name = node.name !== undefined && h('span', {class: typeof node.name === 'number' && 'muted'}, `${node.name}: `);
   if (!node.members) {
-    return h('div', {class: 'scalar'}, name, h('span', {class: node.token[0] === '"' ? 'string' : 'literal'}, node.token));
+    return h('div', {class: 'scalar'}, name, node.token[0] === '"'
+        ? h('span', {class: 'string'}, jsonText(node.token)) : h('span', {class: 'literal'}, node.token));
   }
   const count = node.members.length;
   const list = h('div', {class: 'members'});

@@ -3,6 +3,9 @@
 import {get, newestOnly} from './api.js';
 import {bytes, h, number, percent, redraw, show, text} from './dom.js';
 
+/** A row with fewer sampled keys is not extrapolated, because one key would count as several. */
+const SAMPLED_MIN = 10;
+
 const reads = row => row.hits + row.misses;
 const share = part => Number.isNaN(part) ? '–' : percent(part);
 
@@ -55,7 +58,9 @@ export function prefixes(choose, button) {
         }}, column.name));
     const figure = (row, column) => h('td', {class: column.hasBar ? 'number share' : 'number'},
         column.hasBar && h('i', {style: {width: `${100 * row.bytes / all}%`}}),
-        report.estimated && '≈\u00a0', column.text(column.of(row)));
+        !report.estimated ? column.text(column.of(row))
+            : row.keys >= SAMPLED_MIN * report.weight ? `≈\u00a0${column.text(column.of(row))}`
+            : `≥\u00a0${column.text(Math.max(1, column.of(row) / report.weight))}`);
     redraw(content,
         report.missing.map(({node, reason}) => h('div', {class: 'notice warm'}, `The figures exclude ${node}: ${reason}`)),
         rows.length === 0 ? h('p', {class: 'muted'}, 'No key was found that your user may read.') : [

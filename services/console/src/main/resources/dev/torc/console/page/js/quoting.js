@@ -36,6 +36,16 @@ export function words(line) {
   return found;
 }
 
+/** Returns the bytes that a text in quotes stands for, as the page shows names with escapes, or else the text. */
+export function unquoted(typed) {
+  try {
+    const all = typed.startsWith('"') ? words(typed) : [];
+    return all.length === 1 ? all[0] : typed;
+  } catch {
+    return typed;
+  }
+}
+
 /** Writes a string so that it can be typed again. */
 function quoted(value) {
   const bytes = typeof value === 'string' ? bytesOf(value) : atob(value.base64);

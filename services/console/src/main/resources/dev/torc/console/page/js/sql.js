@@ -58,14 +58,15 @@ function workspace() {
     status.textContent = 'Running …';
     show(output);
     const start = performance.now();
+    const query = editor.value;
     try {
       const result = await post('v1/sql',
-          {query: before + editor.value, replicas: replicas.checked, timeout: Number(timeout.value)}, withDigits);
+          {query: before + query, replicas: replicas.checked, timeout: Number(timeout.value)}, withDigits);
       const count = result.rows.length;
       status.textContent = `${plural(count, 'row')} in ${duration((performance.now() - start) / 1000)}`;
       show(output,
           result.truncated && h('p', {class: 'notice warm'}, 'The result has more rows than are shown.'),
-          before ? h('pre', {}, result.rows[0][0]) : table(result));
+          before ? h('pre', {}, result.rows[0][0]) : table(result, !renamesToKey(query)));
     } catch (error) {
       status.textContent = '';
       show(output, h('div', {class: 'notice bad', role: 'alert'}, error.message));
@@ -100,20 +101,29 @@ function guide(choose) {
           'of the first 1,000.'));
 }
 
-function table({columns, rows}) {
+/** Matches the tokens after which a name is a column that is read. After any other, it is an alias. */
+const BEFORE_COLUMN = /^(select|distinct|all|by|where|having|on|and|or|not|like|between|case|when|then|else|[^\w)\]'])$/;
+
+/** Whether a query gives the name `key` to a column of its own, whose values need not be keys. */
+function renamesToKey(query) {
+  const tokens = query.toLowerCase().match(/'[^']*'|"[^"]*"|\w+|\S/g) ?? [];
+  return tokens.some((token, i) => ['key', '"key"'].includes(token) && !BEFORE_COLUMN.test(tokens[i - 1]));
+}
+
+function table({columns, rows}, linksKeys) {
   const classes = columns.map((_, i) => rows.some(row => row[i] instanceof Digits) ? 'number' : 'text');
   return h('div', {class: 'scroll'}, h('table', {class: 'list'},
       h('thead', {}, h('tr', {}, columns.map((name, i) => h('th', {class: classes[i]}, name)))),
       h('tbody', {}, rows.map(row =>
-        h('tr', {}, row.map((value, i) => h('td', {class: classes[i]}, cell(value, columns[i]))))))));
+        h('tr', {}, row.map((value, i) => h('td', {class: classes[i]}, cell(value, linksKeys && columns[i].toLowerCase() === 'key'))))))));
 }
 
-function cell(value, column) {
+function cell(value, isKey) {
   if (value === null || value === '') {
     return h('em', {class: 'muted'}, value === null ? 'null' : 'empty');
   }
   const whole = String(value);
-  if (column.toLowerCase() === 'key' && !whole.includes('\ufffd')) { // SQL has replaced the bytes of a binary name
+  if (isKey && !whole.includes('\ufffd')) { // SQL has replaced the bytes of a binary name
     return keyLink(whole);
   }
   return whole.length > CELL_LENGTH_MAX ? `${text(whole.slice(0, CELL_LENGTH_MAX))} …` : text(whole);

@@ -22,13 +22,14 @@ const KINDS = {
   'slots': {name: 'Slots moved', color: 'var(--accent)'},
 };
 
-/** The charts. The first line of each is its figure; `detail` gets the newest point. */
+/** The charts. The first line of each is its figure; `detail` gets the newest point, and `empty` all points. */
 const CHARTS = [
   {name: 'Operations', unit: UNITS.rate, detail: now => `${plural(now.clients, 'client')} on primaries`,
     lines: [{field: 'operationsPerSecond', name: 'Operations'}], isByShard: true},
-  {name: 'Hit ratio', unit: UNITS.share, detail: () => 'reads that find their key', empty: 'No reads',
+  {name: 'Hit ratio', unit: UNITS.share, detail: () => 'reads that find their key', empty: () => 'No reads',
     lines: [{field: 'hitRatio', name: 'Hit ratio'}]},
-  {name: 'Latency', unit: UNITS.micros, detail: () => 'p99; dashed: p50', empty: 'No commands',
+  {name: 'Latency', unit: UNITS.micros, detail: () => 'p99; dashed: p50',
+    empty: all => all.some(point => point.operationsPerSecond > 0) ? 'Not reported by the servers' : 'No commands',
     lines: [{field: 'p99Micros', name: '99 % are faster'}, {field: 'p50Micros', name: '50 % are faster'}]},
   {name: 'Memory', unit: UNITS.bytes, lines: [{field: 'usedBytes', name: 'Used'}],
     detail: now => now.maxBytes ? `${percent(now.usedBytes / now.maxBytes)} of ${bytes(now.maxBytes)}` : 'no limit'},
@@ -124,7 +125,7 @@ export function timeline(shardColor) {
       const series = chart.isByShard && shards.length ? shards : chart.lines.map((line, n) => ({
         name: line.name, isFilled: n === 0, isDashed: n > 0, points: points(i => past.points[i][line.field]),
         color: which.value ? colorOf(which.value) : undefined}));
-      drawing.draw({x, y: {unit: chart.unit}, series, marks, empty: chart.empty ?? 'No answer'});
+      drawing.draw({x, y: {unit: chart.unit}, series, marks, empty: chart.empty?.(past.points) ?? 'No answer'});
     }
     redraw(events, h('h2', {}, 'Events'), past.events.length === 0
         ? h('p', {class: 'muted'}, `No event since ${clock(Math.max(start, past.watchedSince))}. `,

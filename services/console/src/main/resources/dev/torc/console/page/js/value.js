@@ -2,14 +2,24 @@
 
 import {get, keyPath, remove, sessionFor} from './api.js';
 import {documentView} from './document.js';
-import {attempt, bytes, confirm, duration, h, isBinary, mayDiscardEdits, plural, show, text, textOfLines, toast} from './dom.js';
+import {
+  attempt, bytes, confirm, confirmDiscard, duration, h, isBinary, markEdited, mayDiscardEdits, plural, show, text,
+  textOfLines, toast,
+} from './dom.js';
 import {editor, formattedJson, isJson} from './editor.js';
-import {addNew, counted, removeElement, setElement, setField, setScore, setString, setTtl} from './edits.js';
+import {
+  addNew, counted, removeElement, removeField, removeScored, setElement, setField, setScore, setString, setTtl,
+} from './edits.js';
 import {jsonTree} from './json.js';
 import {DOCUMENT, TYPES} from './create.js';
 
 const COUNT = 100;
+
+/** The API's largest page. */
+const COUNT_MAX = 1000;
+
 const UNCHANGED = 'Nothing was edited';
+const NOT_BLANK = {required: true, pattern: '.*\\S.*'};
 
 /** Number of characters that are shown with their escapes. */
 const ESCAPED_MAX = 4096;
@@ -19,20 +29,25 @@ const ESCAPED_MAX = 4096;
  *
  * @param at {key, db}
  * @param seen is told the key's description each time it is read, or undefined once the key is gone
+ * @param rows how many elements of a collection are shown
+ * @param saved the text that has just been stored as the whole value, if any
  */
-export async function value(parent, at, seen) {
+export async function value(parent, at, seen, rows = COUNT, saved = undefined) {
   const {key, db} = at;
   const back = h('a', {class: 'back', href: '#/keys'}, '← All keys');
   const name = h('h2', {class: 'key-name'}, text(key));
   let data;
   let may;
   try {
-    [data, {may}] = await Promise.all([get(`${keyPath(key, db)}&count=${COUNT}`), sessionFor(key, db)]);
+    [data, {may}] = await Promise.all([read(at, rows), sessionFor(key, db)]);
   } catch (error) {
     if (error.status === 404) {
       seen(undefined);
+    } else if (parent.hasChildNodes()) {
+      toast(error.message, 'failed');
+      return;
     }
-    show(parent, back, name, h('p', {class: 'muted'}, error.status === 404 ? 'There is no such key.' : error.message));
+    await replace(parent, [back, name, h('p', {class: 'muted'}, error.status === 404 ? 'There is no such key.' : error.message)]);
     return;
   }
   seen(data);
@@ -41,14 +56,16 @@ export async function value(parent, at, seen) {
   /**
    * Runs a function of edits.js, says so, and shows the new value. After an error, what was typed stays.
    *
-   * @param form has the text that this saves. Text elsewhere would be lost, so it needs a confirmation
+   * @param form has the text that this saves. Text in other editors would be lost, so it needs a confirmation
    */
   const change = (form, edit, ...words) => attempt(async () => {
-    if (await mayDiscardEdits(form)) {
+    const others = [...parent.querySelectorAll('textarea[data-edited]')].filter(area => !form.contains(area));
+    const settled = [...others, ...form.querySelectorAll('[data-edited]')].map(field => [field, field.value]);
+    if (others.length === 0 || await confirmDiscard()) {
       await edit(at, ...words);
-      parent.querySelectorAll('[data-edited]').forEach(field => field.removeAttribute('data-edited'));
+      settled.forEach(([field, typed]) => field.toggleAttribute('data-edited', field.value !== typed));
       toast(`${text(key)} is changed`);
-      await value(parent, at, seen);
+      await value(parent, at, seen, rows, form.matches('.edit') ? words.at(-1) : undefined);
     }
   });
 
@@ -75,22 +92,77 @@ export async function value(parent, at, seen) {
   const ttl = h('input', {
     'aria-label': 'Seconds to live', title: 'Seconds, or a time such as 15m, 2h or 10d', inputmode: 'decimal', size: 8,
     value: seconds, placeholder: 'never',
+    oninput: () => ttl.toggleAttribute('data-edited', ttl.value.trim() !== '' || seconds !== ''),
   });
-  const tag = h('input', {'aria-label': 'New tag', size: 10, placeholder: 'tag', required: true, pattern: '.*\\S.*'});
-  const view = (page, offset) => (VIEWS[page.type] ?? unknown)(page, at, isWritable, change, offset);
-  show(parent,
+  const tag = h('input', {'aria-label': 'New tag', size: 10, placeholder: 'tag', ...NOT_BLANK, oninput: markEdited});
+  const tidy = source => formattedJson(source) ?? source;
+  await replace(parent, [
       back,
       h('header', {}, name, may('UNLINK') && h('button', {class: 'danger small', onclick: deleteKey}, 'Delete')),
       h('p', {class: 'about'}, about.map(part => h('span', {}, part))),
       h('div', {class: 'line'},
-          may('PEXPIRE') && form({}, own => submit(ttl.value.trim(), seconds, now => change(own, setTtl, now)),
+          may('PEXPIRE') && form({}, own => ttl.hasAttribute('data-edited') ? change(own, setTtl, ttl.value.trim()) : toast(UNCHANGED),
               h('label', {}, 'Expires in ', ttl, ' s'),
               data.ttl > 120 && h('span', {class: 'muted'}, `= ${duration(data.ttl)}`),
               h('button', {class: 'plain'}, 'Set')),
           may('TAG') && form({}, own => change(own, counted, 'TAG', tag.value.trim()),
               tag, h('button', {class: 'plain'}, 'Add tag'))),
-      view(data),
-      moreButton(parent, data, at, view));
+      (VIEWS[data.type] ?? unknown)(data, at, isWritable, change),
+      data.next && h('button', {class: 'plain more', onclick: () => value(parent, at, seen, data.value.length + COUNT)}, 'Show more'),
+  ], saved !== undefined && typeof data.value === 'string' && tidy(data.value) === tidy(saved));
+}
+
+/**
+ * Reads a key with about so many of its elements. It always starts at the first one, because others' writes move the
+ * elements, and a position from an earlier page would repeat or skip some.
+ */
+async function read({key, db}, rows) {
+  async function page(count, from) {
+    const data = await get(
+        `${keyPath(key, db)}&count=${Math.min(count, COUNT_MAX)}${from ? `&from=${encodeURIComponent(from)}` : ''}`);
+    return data.type === 'hash' && !Array.isArray(data.value) ? {...data, value: Object.entries(data.value)} : data;
+  }
+
+  const data = await page(rows);
+  while (data.next && data.value.length < rows) {
+    const more = await page(rows - data.value.length, data.next);
+    if (more.type !== data.type) {
+      throw new Error('the key has another type now: open it again');
+    }
+    data.value.push(...more.value);
+    data.next = more.next;
+  }
+  if (Array.isArray(data.value) && data.type !== 'list') { // a scan may return an element twice
+    const identity = item => JSON.stringify(Array.isArray(item) ? item[0] : item.member ?? item);
+    data.value = [...new Map(data.value.map(item => [identity(item), item])).values()];
+  }
+  return data;
+}
+
+/**
+ * Shows new content, and moves unsaved text into its field of the same name. It asks first if there is no such field.
+ *
+ * @param isValueOurs whether the stored value is what the editor has saved. Otherwise its text stays out of the new
+ *     editor, where Save would overwrite a value that the user has not seen
+ */
+async function replace(parent, content, isValueOurs = false) {
+  const fresh = h('div', {}, content);
+  const fields = [...fresh.querySelectorAll(isValueOurs ? 'input, textarea' : 'input')];
+  const moves = [...parent.querySelectorAll('[data-edited]')]
+      .map(old => [old, fields.find(field => field.ariaLabel === old.ariaLabel)]);
+  if (moves.some(([, field]) => !field) && !(parent.isConnected && await confirmDiscard())) {
+    return;
+  }
+  const focused = document.activeElement;
+  show(parent, [...fresh.children]);
+  for (const [old, field] of moves.filter(([, field]) => field)) {
+    field.value = old.value;
+    field.setSelectionRange(old.selectionStart, old.selectionEnd);
+    field.dispatchEvent(new Event('input'));
+    if (old === focused) {
+      field.focus();
+    }
+  }
 }
 
 /** @param action gets the form when it is submitted */
@@ -99,21 +171,6 @@ function form(properties, action, ...children) {
     event.preventDefault();
     return action(event.target);
   }}, children);
-}
-
-function moreButton(parent, data, at, view) {
-  const button = data.next && h('button', {class: 'plain more', onclick: () => attempt(async () => {
-    const page = await get(`${keyPath(at.key, at.db)}&count=${COUNT}&from=${encodeURIComponent(data.next)}`);
-    if (page.type !== data.type) {
-      throw new Error('the key has another type now: open it again');
-    }
-    if (button.isConnected) {
-      const body = parent.querySelector('tbody');
-      body.append(...view(page, body.rows.length).querySelectorAll('tbody tr'));
-      button.replaceWith(moreButton(parent, page, at, view) ?? '');
-    }
-  })}, 'Show more');
-  return button;
 }
 
 const VIEWS = {
@@ -152,18 +209,17 @@ const VIEWS = {
   },
 
   hash(data, at, isWritable, change) {
-    const pairs = Array.isArray(data.value) ? data.value : Object.entries(data.value);
-    return table(['Field', 'Value'], pairs.map(([field, content]) => [
+    return table(['Field', 'Value'], data.value.map(([field, content]) => [
       text(field),
       cell(content, isWritable && ((own, now) => change(own, setField, field, content, now))),
-      isWritable && drop(row => change(row, counted, 'HDEL', field)),
+      isWritable && drop(row => change(row, removeField, field, content)),
     ]), isWritable && add(['field', 'value'], (own, field, content) => change(own, addNew, 'HSETNX', field, content)));
   },
 
-  list(data, at, isWritable, change, offset = 0) {
+  list(data, at, isWritable, change) {
     return table(['#', 'Element'], data.value.map((item, i) => [
-      String(offset + i), cell(item, isWritable && ((own, now) => change(own, setElement, offset + i, item, now))),
-      isWritable && drop(row => change(row, removeElement, offset + i, item)),
+      String(i), cell(item, isWritable && ((own, now) => change(own, setElement, i, item, now))),
+      isWritable && drop(row => change(row, removeElement, i, item)),
     ]), isWritable && add(['element'], (own, item) => change(own, counted, 'RPUSHX', item)));
   },
 
@@ -176,7 +232,7 @@ const VIEWS = {
   zset(data, at, isWritable, change) {
     return table(['Member', 'Score'], data.value.map(({member, score}) => [
       text(member), cell(String(score), isWritable && ((own, now) => change(own, setScore, member, score, now))),
-      isWritable && drop(row => change(row, counted, 'ZREM', member)),
+      isWritable && drop(row => change(row, removeScored, member, score)),
     ]), isWritable && add(['member', 'score'], (own, member, score) => change(own, addNew, 'ZADD', 'NX', score, member)));
   },
 
@@ -217,10 +273,13 @@ function editable(content, save) {
   }
   const button = h('button', {class: 'cell', title: 'Change', onclick: () => {
     const field = editor(content, {rows: Math.min(8, content.split('\n').length), 'aria-label': 'New value',
-      onkeydown: event => {
+      onkeydown: async event => {
         if (event.key === 'Escape') {
-          own.replaceWith(button);
-          button.focus();
+          event.preventDefault(); // or else the same key press would close the question
+          if (await mayDiscardEdits(own)) {
+            own.replaceWith(button);
+            button.focus();
+          }
         } else if (event.key === 'Enter' && !event.shiftKey) {
           event.preventDefault();
           own.requestSubmit();
@@ -241,7 +300,7 @@ function drop(action) {
 
 function add(names, action) {
   const inputs = names.map(name => h('input', {placeholder: `new ${name}`, 'aria-label': `New ${name}`,
-    oninput: event => event.target.toggleAttribute('data-edited', event.target.value !== '')}));
+    ...name !== 'value' && NOT_BLANK, oninput: markEdited}));
   return form({class: 'line add'}, own => action(own, ...inputs.map(input => input.value)),
       inputs, h('button', {class: 'plain'}, 'Add'));
 }
