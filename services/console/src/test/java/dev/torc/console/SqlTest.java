@@ -45,7 +45,7 @@ class SqlTest {
             for (String sql : List.of("select * from item:*", "select count from keys")) {
                 assertThat(query(console, "default:", sql).body()).as(sql).contains("need double quotes");
             }
-            for (String sql : List.of("selec 1", "select (1 from keys")) {
+            for (String sql : List.of("selec 1", "show tables", "select (1 from keys")) {
                 HttpResponse<String> refused = query(console, "default:", sql);
                 assertThat(refused.statusCode()).as(refused.body()).isEqualTo(400);
                 assertThat(refused.body()).doesNotContain("quotes");

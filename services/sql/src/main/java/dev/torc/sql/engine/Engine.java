@@ -116,7 +116,7 @@ public final class Engine {
     /** Whether a parser's message is about a pattern, or about a reserved word that could be meant as a name. */
     private static boolean mayLackQuotes(String message) {
         Matcher found = UNEXPECTED.matcher(message);
-        if (!found.find()) {
+        if (!found.find() || message.contains(" at line 1, column 1.")) { // no statement begins with a name
             return false;
         }
         return found.group(1).contains(":")
