@@ -400,6 +400,27 @@ class IntentTest {
     }
 
     @Test
+    void aFewSampledKeysAreNotExtrapolated() throws Exception {
+        ask("SET", "k", "v");
+        open("keys", ".prefixes td");
+        browser.evaluate("""
+                window.fetch = async () => Response.json({sampled: true, estimated: true, weight: 3, missing: [], groups: [
+                  {prefix: 'job:*', database: 0, keys: 6000, bytes: 900}, {prefix: 'set', database: 0, keys: 3, bytes: 90}]})""");
+        browser.press("Refresh");
+        browser.awaitText(".prefixes td", "job:*|0|≈\u00a06,000|≈\u00a0900 B|set|0|≥\u00a01|≥\u00a030 B");
+    }
+
+    @Test
+    void latencyThatIsNotTrackedIsNotCalledIdleness() throws Exception {
+        Node untracked = servers.start("latency-tracking no");
+        try (ConsoleServer other = Consoles.of(untracked.address())) {
+            Consoles.open(browser, Consoles.url(other), "overview", ".node");
+            LocalServers.ask(untracked, "SET", "k", "v");
+            browser.awaitText(".tile[aria-label=Latency]", "Not reported by the servers");
+        }
+    }
+
+    @Test
     void aShieldRuleIsTrimmedAndReplacedOnlyAfterAQuestion() throws Exception {
         open("shield", "[aria-label=Rules]");
         addRule("product:* ", "5000");

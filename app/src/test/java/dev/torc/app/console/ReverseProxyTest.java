@@ -212,6 +212,8 @@ class ReverseProxyTest {
         String path = "/v1/keys/a//b%2F../c%25";
         assertThat(curl(Proxy.DOCUMENTED, path, "-u", ":secret", "-X", "PUT", "--data-binary", "@value"))
                 .contains("HTTP/1.1 200");
+        assertThat(curl(Proxy.DOCUMENTED, "/v1/keys?key=" + "%FF".repeat(9_000), "-u", ":secret"))
+                .contains("there is no such key");
         assertThat(ask("STRLEN", "a//b/../c%")).isEqualTo(Integer.toString(2 << 20));
     }
 }
