@@ -10,6 +10,7 @@ import dev.torc.app.console.Tour;
 import dev.torc.app.process.Lifeline;
 import dev.torc.console.ConsoleServer;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.NodeClient;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.OnLinux;
@@ -69,12 +70,26 @@ class UpConsoleTest {
                     .as("the ports of all machines lead to one server, which counts once")
                     .isEqualTo(entry.address() + "primary");
 
+            browser.awaitText(".advice.warm", "torc console --server " + HOST);
+
+            String adminPassword = Files.readString(data(entry.port()).resolve("admin-password"))
+                    .strip();
+            try (NodeClient admin = new NodeAccess(adminPassword, null).connect(entry);
+                    ConsoleServer ofAdmin = Consoles.of(entry.address())) {
+                String before = admin.call("CONFIG", "GET", "min-replicas-to-ack")
+                        .item(1)
+                        .text();
+                admin.call("CONFIG", "SET", "min-replicas-to-ack", "5");
+                Consoles.open(browser, Consoles.url(ofAdmin), "", ".login");
+                Consoles.logIn(browser, "", adminPassword);
+                browser.awaitText(".advice.warm", "The cluster's state is unknown here");
+                assertThat(browser.texts(".node")).isEqualTo(entry.address() + "primary");
+                assertThat(browser.texts("main button")).doesNotContain("Rebalance", "Drain");
+                admin.call("CONFIG", "SET", "min-replicas-to-ack", before);
+            }
+
             Consoles.open(browser, Consoles.url(ofNode), "", ".login");
-            Consoles.logIn(
-                    browser,
-                    "",
-                    Files.readString(data(entry.port()).resolve("admin-password"))
-                            .strip());
+            Consoles.logIn(browser, "", adminPassword);
             new Tour(browser, Consoles.url(ofNode), application, entry).ofTorc("starts by itself");
 
             Consoles.open(browser, Consoles.url(ofNode), "overview", ".health");
