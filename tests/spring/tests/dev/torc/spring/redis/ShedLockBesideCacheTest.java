@@ -2,6 +2,8 @@ package dev.torc.spring.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.SplittableRandom;
+import java.util.Base64;
 import dev.torc.testing.TorcExtension;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,14 +55,19 @@ class ShedLockBesideCacheTest {
 
     /** Uses every entry several times, so that it is more popular than any lock. */
     private static void overfill(StringRedisTemplate cache) {
-        String value = "v".repeat(VALUE_BYTES);
         for (int first = 0; first < 10 * MEMORY_BYTES / VALUE_BYTES; first += BATCH) {
             List<String> keys = IntStream.range(first, first + BATCH).mapToObj(i -> "page:" + i).toList();
-            cache.opsForValue().multiSet(keys.stream().collect(Collectors.toMap(Function.identity(), key -> value)));
+            cache.opsForValue().multiSet(keys.stream().collect(Collectors.toMap(Function.identity(), ShedLockBesideCacheTest::incompressible)));
             for (int use = 0; use < 4; use++) {
                 cache.opsForValue().multiGet(keys);
             }
         }
         assertThat(cache.keys("page:*")).hasSizeBetween(1, MEMORY_BYTES / VALUE_BYTES);
+    }
+
+    private static String incompressible(String key) {
+        byte[] bytes = new byte[VALUE_BYTES * 3 / 4];
+        new SplittableRandom(key.hashCode()).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
     }
 }
