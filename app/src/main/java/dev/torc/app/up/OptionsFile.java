@@ -168,6 +168,6 @@ public final class OptionsFile {
             words.addAll(List.of(
                     "--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted(), "--tls-any-name"));
         }
-        return words;
+        return List.copyOf(words);
     }
 }
