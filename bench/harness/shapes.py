@@ -74,7 +74,8 @@ def writers(records: Records, sessions: SpringSessions) -> dict[str, Writer]:
 
     def document(number: int, has_json: bool) -> bytes:
         key, text = f"document:{number}", documents[number % len(documents)]
-        return command("JSON.SET", key, "$", text) if has_json else command("SET", key, text)
+        write = command("JSON.SET", key, "$", text) if has_json else command("SET", key, text)
+        return write + command("EXPIRE", key, 3600)
 
     def page(number: int, _: bool) -> bytes:
         first = number * RECORDS_PER_PAGE % (len(fragments) - RECORDS_PER_PAGE)

@@ -161,7 +161,7 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
             }
             server.waitingForRoom().release();
         } else if (!hasMore) {
-            LockSupport.parkNanos(this, IDLE_NS);
+            LockSupport.parkNanos(this, compression.isQuiet() ? TICK_NS : IDLE_NS);
         } else if (creditNs < 0) {
             LockSupport.parkNanos(this, Math.min(IDLE_NS, (long) (-creditNs / cores)));
         }

@@ -252,6 +252,7 @@ public final class Compression {
                 values.queue = null;
             }
         });
+        host.hurry(); // it may be asleep for a whole tick
     }
 
     public Dictionaries dictionaries() {
@@ -500,6 +501,11 @@ public final class Compression {
         return isSqueezeDue
                 || isActive
                         && (feedback.isTrainingDue() || unfinished.get() > 0 || isSqueezing || recompression != null);
+    }
+
+    /** Whether new work is rare and can wait for the next {@link #tick}, because it is off or hardly saves anything. */
+    public boolean isQuiet() {
+        return !isActive || feedback.isResting();
     }
 
     /** Lifts the CPU budget for a moment, because a client waits. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompressionQueue {
     private static final int SERVER_RING_ENTRIES = 1 << 18;
-    private static final int PROBES_PER_TICK = 4;
+    private static final int PROBES_PER_TICK = 1;
     private static final int SKIPPED_BYTES_PER_PROBED = 512;
     private static final int SERVER_HOT_CELLS = 1 << 16;
     private static final int PUBLISHED_STEP_BYTES = 16 << 10;
@@ -35,9 +35,7 @@ final class CompressionQueue {
     private @Nullable IndexCursor scan;
     private boolean needsScan;
 
-    /**
-     * While new data is incompressible, only the first few values of each second are tried, and a sample of the rest.
-     */
+    /** While new data is incompressible, only the first value of each second is tried, and a sample of the rest. */
     private int probesLeft;
 
     /** The sample goes by bytes, so that it finds a few long values among many short ones. */

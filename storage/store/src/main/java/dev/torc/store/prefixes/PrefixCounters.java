@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
  * <p>Each figure has its own sampling rate, so rare misses stay exact among frequent hits. The rate follows a debt,
  * which each sample raises and time pays off. The first {@value #EXACT_SAMPLES} events are all counted, and then the
  * rate halves with every {@value #SAMPLES_PER_HALVING} samples. That keeps the standard error for a prefix with 5% of
- * the events at about 2%, while a busy server settles at {@value #SAMPLES_PER_MS} samples per millisecond.
+ * the events at about 2%, while a busy server settles at one sample in {@value #MS_PER_SAMPLE} milliseconds.
  *
  * <p>The exact totals are known, so {@link #addTo} divides their growth among the prefixes that were sampled since the
  * last call. The counters therefore add up to the totals, and stand still for an idle prefix.
@@ -22,7 +22,7 @@ public final class PrefixCounters {
     private static final int SAMPLES_PER_HALVING = 16_384;
     private static final int MAX_HALVINGS = 10;
     private static final int MAX_DEBT = EXACT_SAMPLES + MAX_HALVINGS * SAMPLES_PER_HALVING - 1;
-    private static final long SAMPLES_PER_MS = 2;
+    private static final long MS_PER_SAMPLE = 4;
 
     /** The ints of a cache line. */
     private static final int PADDING = 16;
@@ -34,7 +34,7 @@ public final class PrefixCounters {
     private final int[] masks = new int[2 * PADDING + Figure.COUNTERS.size()];
 
     private final long[] debts = new long[Figure.COUNTERS.size()];
-    private final long[] paidMs = new long[Figure.COUNTERS.size()];
+    private final long[] paidPeriods = new long[Figure.COUNTERS.size()];
     private final PrefixTable table;
     private final LongSupplier clockMs;
     private long resets;
@@ -60,9 +60,9 @@ public final class PrefixCounters {
     public synchronized void add(Figure figure, int db, long key, int keyLength, int weight) {
         table.add(figure, db, key, keyLength, weight);
         int at = figure.ordinal();
-        long nowMs = clockMs.getAsLong();
-        long paid = SAMPLES_PER_MS * Math.clamp(nowMs - paidMs[at], 0, MAX_DEBT);
-        paidMs[at] = nowMs;
+        long period = clockMs.getAsLong() / MS_PER_SAMPLE;
+        long paid = Math.clamp(period - paidPeriods[at], 0, MAX_DEBT);
+        paidPeriods[at] = period;
         debts[at] = Math.clamp(debts[at] - paid + 1, 0, MAX_DEBT);
         long halvings = Math.max(0, (debts[at] - EXACT_SAMPLES + SAMPLES_PER_HALVING) / SAMPLES_PER_HALVING);
         int mask = (1 << halvings) - 1;

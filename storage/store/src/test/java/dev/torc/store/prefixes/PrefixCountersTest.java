@@ -87,7 +87,7 @@ class PrefixCountersTest {
         }
         assertThat(samples).isBetween(800L, 1_200L);
 
-        nowMs += 100_000;
+        nowMs += 1_000_000;
         for (int i = 0; i < 20_000; i++) {
             count(Figure.HITS, "busy:1");
         }
