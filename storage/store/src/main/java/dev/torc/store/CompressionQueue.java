@@ -69,8 +69,10 @@ final class CompressionQueue {
     // ---- on the request path
 
     void used(long hash, long record) {
-        if (hot.samples()
-                && (Record.isCompressed(record) || !compression.feedback.isResting() && isPlainCandidate(record))) {
+        boolean isCompressed = Record.isCompressed(record);
+        if ((isCompressed || !compression.feedback.isResting())
+                && hot.samples()
+                && (isCompressed || isPlainCandidate(record))) {
             hot.count(hash, partition.compressed().compressibleLength(record), false);
         }
     }
