@@ -1,7 +1,8 @@
 # Lets tests find the programs that scripts/install-programs has put below .torc/. What the caller has set comes first.
 # shellcheck shell=sh disable=SC2154 # $home is the project's folder
 
-export PATH="$home/.torc/node/bin:$PATH:$home/.torc/programs/bin:$home/.torc/programs-kubernetes/bin"
+[ ! -d "$home/.torc/node/bin" ] || PATH=$home/.torc/node/bin:$PATH # the one on the PATH is too old
+export PATH="$PATH:$home/.torc/programs/bin:$home/.torc/programs-kubernetes/bin"
 
 # Sets a variable to a path relative to .torc/, if the variable is empty and the file is there.
 offer() {

@@ -35,7 +35,7 @@ class SharedWritesTest {
                     .memory()
                     .evictionPolicy(EvictionPolicy.ALLKEYS_TINYLFU, 5, 10, 1, CommandFixture.START_MS);
             commands.run("set", "hot", "1000000");
-            for (int i = 0; i < 20_000; i++) { // the survey of loads looks at all commands of a quiet server
+            for (int i = 0; i < 600_000; i++) { // the samples of loads and prefixes include all of a quiet server
                 commands.run(command, key);
             }
 

@@ -42,6 +42,9 @@ public final class Keyspace {
     @SuppressWarnings("UnusedVariable")
     private static final List<Class<?>> LOADED = List.of(SecondaryIndexes.class, SsdTier.class, Compression.class);
 
+    /** A lower {@code maxmemory} has no room for a dictionary and data, and is set in order to evict everything. */
+    private static final long MIN_COMPRESSED_LIMIT = 128 << 10;
+
     private final int databases;
     private final int partitionBits;
     private final PageHeap pages;
@@ -282,7 +285,7 @@ public final class Keyspace {
 
     /** Lets compression, rather than eviction, deal with a lower limit. */
     void limitWillBe(long maxmemory) {
-        boolean isShort = maxmemory != 0 && memory.usedBytes() > maxmemory;
+        boolean isShort = maxmemory >= MIN_COMPRESSED_LIMIT && memory.usedBytes() > maxmemory;
         if (prepareCompression(compressesWhenFull && isShort) instanceof Compression used) {
             used.tolerateExcess();
             if (isShort) {

@@ -8,6 +8,7 @@ import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.store.Compression;
 import dev.torc.store.Keyspace;
+import dev.torc.store.KeyspaceMemory;
 
 /**
  * Starts automatic compression, and holds a command that lacks memory while compression can still free some. Imports
@@ -46,11 +47,19 @@ record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) i
         }
         // This is read first, because compression may finish while the command looks for room.
         boolean mayFreeMemory = compression.hasBacklog() || compression.hasHotValues();
-        if (mayFreeMemory && !memory.makeRoom(call, hash) && mayGrow(call)) {
+        if (mayFreeMemory && (!memory.makeRoom(call, hash) || exceedsHardLimit()) && mayGrow(call)) {
             compression.recallHotValues();
             return true;
         }
         return false;
+    }
+
+    /** A script may ask for no memory, and would then run while the excess is left to compression. */
+    private boolean exceedsHardLimit() {
+        KeyspaceMemory limit = server.keyspace().memory();
+        return !limit.evictionPolicy().evicts()
+                && limit.isShortOf(0)
+                && server.keyspace().mayDelete();
     }
 
     /** HDEL and JSON.DEL ask for no memory, but decompress their value. Commands on whole keys, like DEL, do not. */

@@ -366,6 +366,19 @@ class CompressedReadsTest {
     }
 
     @Test
+    void aScriptWaitsForCompressionAndThenGetsOom() {
+        storeHashesAndDocument();
+        memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
+        cache.run("set", "new", "n".repeat(1_000));
+        memory.maxmemory(1);
+        String script = "return redis.call('set', 'done', 1)";
+
+        assertThat(cache.run(cache.newClient(), "eval", script, "0")).isEmpty();
+        settle();
+        assertThat(cache.run("eval", script, "0")).startsWith("-OOM");
+    }
+
+    @Test
     void hashesWithManyFieldsStayPlainButThoseWithFieldTtlsDoNot() {
         storeHashesAndDocument();
         runOnBoth("hpexpire", "h1", "100", "fields", "1", "n");
