@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.Project;
 import dev.torc.app.process.Lifeline;
 import dev.torc.peers.CachedRecords;
+import dev.torc.peers.Effort;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.OnLinux;
@@ -41,9 +42,13 @@ class UpGreedyClientsTest {
     private static final int MEMORY_MB = 1024;
     private static final int SLOW_READERS = 300;
 
+    /** A cap also limits the page cache, so the test then depends on the disk's speed. CI only samples the memory. */
+    private static final boolean IS_CAPPED = Effort.of(false, true);
+
     private final List<Integer> ports =
             Stream.generate(FreePort::forUpWithSentinel).limit(3).toList();
     private final List<Process> machines = new ArrayList<>();
+    private final List<MemoryCap> caps = new ArrayList<>();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
@@ -52,6 +57,7 @@ class UpGreedyClientsTest {
     void stop() {
         machines.forEach(machine -> tree(machine).toList().forEach(ProcessHandle::destroyForcibly));
         machines.forEach(machine -> machine.onExit().join());
+        caps.forEach(MemoryCap::close);
     }
 
     @Test
@@ -202,6 +208,12 @@ class UpGreedyClientsTest {
                     "--password-file=" + password,
                     "--proxy=bind " + HOST,
                     "--proxy=sentinel-port 0");
+            if (IS_CAPPED) {
+                MemoryCap.create("torc-" + port, (long) MEMORY_MB * MB).ifPresent(cap -> {
+                    caps.add(cap);
+                    up.command(cap.around(up.command()));
+                });
+            }
             machines.add(Lifeline.attach(up)
                     .redirectErrorStream(true)
                     .redirectOutput(log(port).toFile())
