@@ -353,7 +353,7 @@ final class Dispatcher {
     private boolean byKey(Client client, CommandSpec spec, @Nullable BlockingCommand blocking) {
         int group = keys.of(spec, words, client);
         if (group == KeyGroups.SEVERAL) {
-            return client.refuse(KeyGroups.crossSlot(loop.placement()));
+            return client.refuse(CrossSlot.report(client, spec, words));
         }
         return send(client, spec, group, blocking);
     }

@@ -24,7 +24,7 @@
  *   uses    loop routing requests transactions pubsub tracking
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it
- *   shared  Dispatcher Route KeyGroups ReplicaReads WarmUp SearchTurns
+ *   shared  Dispatcher Route KeyGroups CrossSlot ReplicaReads WarmUp SearchTurns
  *   own     Splitter KeyScans
  *   uses    loop connection requests transactions pubsub tracking local
  *
