@@ -3,6 +3,7 @@ package dev.torc.slots;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.SlotLinks;
+import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.journal.Journal;
 import dev.torc.journal.JournalClosedException;
@@ -58,6 +59,7 @@ public final class LeavingSlots implements SlotLinks {
 
     private final TorcServer torc;
     private final ServerState server;
+    private final Reservations reservations;
     private final ClusterRole role;
     private final FrozenSlots frozen;
     private final Consumer<Runnable> later;
@@ -69,6 +71,9 @@ public final class LeavingSlots implements SlotLinks {
 
     /** The frozen slots of each move that is about to end, by the move's name. */
     private final Map<String, FrozenSlots.Hold> held = new HashMap<>();
+
+    /** The slots of each move that waits for cross-shard transactions to finish, by the move's name. */
+    private final Map<String, SlotSet> draining = new HashMap<>();
 
     /** The progress of each move whose target has everything, by the move's name. */
     private final Map<String, Progress> sealed = new HashMap<>();
@@ -90,6 +95,7 @@ public final class LeavingSlots implements SlotLinks {
             Consumer<String> steps) {
         this.torc = torc;
         this.server = torc.state();
+        this.reservations = Reservations.of(server);
         this.role = role;
         this.frozen = frozen;
         this.later = later;
@@ -108,6 +114,8 @@ public final class LeavingSlots implements SlotLinks {
         leads = false;
         held.values().forEach(frozen::thaw);
         held.clear();
+        draining.clear();
+        reservations.reopen();
         Maintenance.of(server).note(Maintenance.Cause.MOVE, false);
         sealed.clear();
         outgoing.values().forEach(move -> move.out.cut());
@@ -233,11 +241,25 @@ public final class LeavingSlots implements SlotLinks {
                 Math.max(move.sentBytes, move.totalBytes));
     }
 
-    /** Lets commands on the slots of a move wait, so that the target gets their last changes. */
+    private synchronized void holdIfDraining(String move) {
+        if (draining.get(move) instanceof SlotSet slots) {
+            hold(move, slots);
+        }
+    }
+
+    /**
+     * Lets commands on the slots of a move wait, so that the target gets their last changes. Open cross-shard
+     * transactions do not migrate, so they finish first.
+     */
     public synchronized void hold(String move, SlotSet slots) {
         if (!leads || held.containsKey(move)) {
             return;
         }
+        draining.put(move, slots);
+        if (!reservations.close(() -> later.accept(() -> holdIfDraining(move)))) {
+            return;
+        }
+        draining.remove(move);
         // Clients hear of a shard's last slots with their first MOVED, as they do of a hand-over.
         boolean areTheLast = owned.without(slots).isEmpty();
         Maintenance.of(server).begin(Maintenance.Cause.MOVE, areTheLast ? SlotSet.NONE : slots);
@@ -263,6 +285,10 @@ public final class LeavingSlots implements SlotLinks {
      */
     public synchronized void release(String move) {
         FrozenSlots.Hold hold = held.remove(move);
+        draining.remove(move);
+        if (held.isEmpty() && draining.isEmpty()) {
+            reservations.reopen();
+        }
         if (hold != null) {
             steps.accept("source-released");
             frozen.thaw(hold);

@@ -33,8 +33,13 @@ final class BlockQueue implements AutoCloseable {
      * @throws dev.torc.memory.MemoryExhaustedException if there is no memory for another block
      */
     synchronized @Nullable Block take() {
+        return unused.isEmpty() && all.size() >= limit ? null : takeRegardless();
+    }
+
+    /** Returns an empty block like {@link #take}, even beyond the limit. For notes, which have limits of their own. */
+    synchronized Block takeRegardless() {
         Block block = unused.poll();
-        if (block == null && all.size() < limit) {
+        if (block == null) {
             block = new Block(pages.allocate(PAGES));
             all.add(block);
             bytesMax += Block.BYTES;

@@ -189,7 +189,7 @@ public final class Snapshot {
             for (Notes.Note note : keyspace.invalidations().notesOfSnapshot()) {
                 if (head.room() < note.text().length() + 2 * RdbWriter.ITEM_ROOM) {
                     blocks.seal(head);
-                    head = Objects.requireNonNull(blocks.take());
+                    head = blocks.takeRegardless();
                 }
                 rdb.to(head.address + head.used, head.room()).note(note);
                 head.used = (int) (rdb.position() - head.address);

@@ -9,6 +9,9 @@ public final class FormatLevel {
     /** The level from which entries have an {@link Origin}. Level 6 retains and ignores it. */
     public static final int ORIGINS = 7;
 
+    /** The level from which shards store cross-shard transactions. Level 6 would ignore their notes. */
+    public static final int TRANSACTIONS = 7;
+
     /** The level of this version. */
     public static final int CURRENT = ORIGINS;
 

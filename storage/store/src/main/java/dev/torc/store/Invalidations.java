@@ -452,7 +452,11 @@ public final class Invalidations {
      * up to which number it does.
      */
     public List<Notes.Note> notesOfCopy() {
-        List<Notes.Note> all = Stream.concat(keyspace.notes().all().stream(), keyspace.passingNotes().stream())
+        List<Notes.Note> all = Stream.of(
+                        keyspace.notes().all(),
+                        keyspace.passingNotes(),
+                        keyspace.transactions().notes())
+                .flatMap(List::stream)
                 .toList();
         long lacked = Math.max(
                 invalidators.highest(Invalidator::lastShared), keyspace.notes().numberOf(0, Notes.PAST_TAGS));

@@ -14,6 +14,7 @@ import dev.torc.store.lock.LongWait;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.NotesEditor;
 import dev.torc.store.notes.PassingNotes;
+import dev.torc.store.notes.TransactionNotes;
 import dev.torc.store.prefixes.PrefixCounters;
 import dev.torc.store.prefixes.PrefixTotals;
 import dev.torc.values.EncodingLimits;
@@ -60,6 +61,7 @@ public final class Keyspace {
     private final UniqueNumbers uniqueNumbers = new UniqueNumbers(skewLimit);
     private final NotesEditor notesEditor = new NotesEditor();
     private final Notes notes = notesEditor.notes();
+    private final TransactionNotes transactions = notesEditor.transactions();
     private volatile @Nullable WaitingPatterns patterns;
     private volatile LongWait longWait = LongWait.NOBODY;
     private final EncodingLimits encodingLimits = new EncodingLimits();
@@ -454,6 +456,7 @@ public final class Keyspace {
             flush(db);
         }
         invalidations.clear();
+        notesEditor.clearTransactions();
     }
 
     /**
@@ -480,6 +483,11 @@ public final class Keyspace {
     /** Returns small texts that replicas, snapshots and restarts keep in addition to the data. */
     public Notes notes() {
         return notes;
+    }
+
+    /** Returns the open cross-shard transactions. {@link #note} changes them, under the lock of any partition. */
+    public TransactionNotes transactions() {
+        return transactions;
     }
 
     /** Sets who knows the keys that patterns have outdated. */
@@ -782,8 +790,11 @@ public final class Keyspace {
         keptSlots = slots.isEmpty() ? null : slots;
     }
 
-    /** Returns whether the record's home slot allows expiry and eviction. */
+    /** Returns whether the record's slot allows expiry and eviction. */
     boolean mayDelete(int db, long record) {
+        if (transactions.hasParts() && transactions.reserving(Hasher.slot(Record.hash(record, hasher))) != null) {
+            return false;
+        }
         SlotSet kept = keptSlots;
         return kept == null || !kept.contains(whole.home(outer(db), Hasher.slot(Record.hash(record, hasher))));
     }

@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.TransactionNotes;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -18,7 +19,8 @@ import java.util.stream.IntStream;
  */
 public final class LaneReplay {
     /** First words of the notes on which no change of a key depends. */
-    private static final List<String> INDEPENDENT = List.of(Notes.HEARD, Notes.PAST, Notes.FUNCTION, Notes.USER);
+    private static final List<String> INDEPENDENT = 
+            List.of(Notes.HEARD, Notes.PAST, Notes.FUNCTION, Notes.USER, TransactionNotes.WORD);
 
     private static final int WORD_MAX =
             INDEPENDENT.stream().mapToInt(String::length).max().orElseThrow();

@@ -442,7 +442,7 @@ public final class Partition extends PartitionCounters {
             if (!keyspace.mustStay(db, record)) {
                 evict(db, key.hash(), slot);
             }
-        } else if (keyspace.mayDelete()) {
+        } else if (keyspace.mayDelete() && keyspace.transactions().reserving(key.slot()) == null) {
             countExpired(db, record);
             remove(db, key.hash(), slot, Cause.EXPIRED);
         }

@@ -6,6 +6,7 @@ import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.feature.crossshard.TransactionRecovery;
 import dev.torc.links.Login;
 import dev.torc.links.LoopConnector;
 import dev.torc.protocol.client.RespClient;
@@ -33,6 +34,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     private final ServerState server;
     private final ShardLinks links;
     private final HotCopies copies;
+    private final TransactionRecovery recovery;
     private final Set<Rounds> underWay = ConcurrentHashMap.newKeySet();
     private final Semaphore questions = new Semaphore(QUESTIONS_MAX);
     private final Semaphore gatheredBytes = new Semaphore(GATHERED_BYTES_MAX);
@@ -42,6 +44,9 @@ public final class ShardCommands implements AllShards, AutoCloseable {
         this.server = server;
         this.links = new ShardLinks(server, connector);
         this.copies = new HotCopies(server, links);
+        this.recovery = new TransactionRecovery(server, (view, shard, words) -> links.forHints(view, shard)
+                .send(Login.command(words))
+                .thenApply(ShardLink.Answer::line));
     }
 
     @Override
@@ -100,7 +105,10 @@ public final class ShardCommands implements AllShards, AutoCloseable {
         return copies.keep(key, forMs);
     }
 
-    /** Ends overdue commands and outdated links, and updates the copies of hot keys. Called ten times a second. */
+    /**
+     * Ends overdue commands and outdated links, updates the copies of hot keys, and finishes abandoned transactions.
+     * Called ten times a second.
+     */
     public void look() {
         Cluster cluster = server.cluster();
         if (cluster == null) {
@@ -113,6 +121,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
             }
         }
         copies.look(cluster);
+        recovery.look(cluster.view());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.torc.store.hashing.TagHash;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.notes.IndexDefinition;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.TransactionNotes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -46,7 +47,7 @@ final class ChangedKeys {
 
     void add(Change change) {
         if (change.effect() == Change.Effect.NOTE
-                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED, Notes.COMPRESSION)
+                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED, Notes.COMPRESSION, TransactionNotes.WORD)
                         .anyMatch(MarkNotes.text(change)::startsWith)) {
             return;
         }

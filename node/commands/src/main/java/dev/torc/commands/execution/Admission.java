@@ -93,6 +93,14 @@ final class Admission {
         return Verdict.RUN;
     }
 
+    /** Lets the call's command run without any check, because it passed them when its transaction was prepared. */
+    void assumeAdmitted() {
+        if (CheckedMode.ON) {
+            CheckedKeys.of(call).hasRights(call.spec());
+            CheckedKeys.of(call).hasSlots(call.spec());
+        }
+    }
+
     /** Returns the checks that repeats of the last admitted command must still pass. */
     long checksOfRepeats() {
         return checksOfRepeats;

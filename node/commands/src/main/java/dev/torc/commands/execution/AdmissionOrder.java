@@ -14,6 +14,7 @@ import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.connection.ClientList;
+import dev.torc.commands.feature.crossshard.CrossShardCheck;
 import dev.torc.commands.feature.formats.FormatCheck;
 import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
@@ -55,6 +56,7 @@ final class AdmissionOrder {
                 .add(HostedSessions.of(server).role(), COMMAND, BROADCAST)
                 .add(SlotCheck.of(call), COMMAND, BROADCAST, QUEUED, SCRIPT, RETRY, TIMEOUT)
                 .add(ClientChecks::redirect, COMMAND, QUEUED)
+                .add(new CrossShardCheck(server), COMMAND)
                 .add(demand, COMMAND) // for EXEC: admits each QUEUED command, and adds up what they need
                 .add(state.failover(), COMMAND)
                 .add(Maintenance.of(server), COMMAND)

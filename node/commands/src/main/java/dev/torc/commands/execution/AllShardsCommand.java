@@ -15,7 +15,8 @@ final class AllShardsCommand {
     static boolean isNeeded(Call call) {
         return call.server().commands().isForAllShards(call.spec())
                 && call.server().cluster() != null
-                && !call.client().forOneShard();
+                && !call.client().forOneShard()
+                && !(call.client().transaction() != null && call.spec().has(Trait.INVALIDATES));
     }
 
     /**

@@ -56,7 +56,8 @@ public final class CommandGroups {
             ModuleCommands::register,
             ClusterCommands::register,
             UserCommands::register,
-            Transactions::register);
+            Transactions::register,
+            CrossShardCommands::register);
 
     private CommandGroups() {}
 

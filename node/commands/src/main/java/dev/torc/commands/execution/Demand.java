@@ -9,6 +9,7 @@ import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.store.Partition;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class Demand implements AdmissionCheck {
     private final Call call;
     private final Admission admission;
     private final CommandRegistry registry;
-    private final @Nullable CommandSpec exec;
+    private final @Nullable CommandSpec anyWrite;
     private final AdmissionCheck admitQueued = (_, hash, context) -> admitAndAdd(hash, context);
 
     private long queuedMemoryBytes;
@@ -38,12 +39,12 @@ final class Demand implements AdmissionCheck {
         this.call = call;
         this.admission = Admission.of(call);
         this.registry = call.server().commands();
-        this.exec = registry.table().own("exec");
+        this.anyWrite = registry.table().own("set");
     }
 
     @Override
     public boolean appliesTo(CommandSpec spec) {
-        return spec == exec;
+        return spec.has(Trait.ENDS_MULTI);
     }
 
     @Override
@@ -71,15 +72,20 @@ final class Demand implements AdmissionCheck {
     }
 
     boolean isTransaction() {
-        return call.spec() == exec;
+        return call.spec().has(Trait.ENDS_MULTI);
     }
 
     boolean writes() {
-        return call.spec().isWrite() || (isTransaction() ? queuedWrite != null : registry.mayWrite(call));
+        return call.spec().isWrite()
+                || call.spec().has(Trait.CROSS_SHARD)
+                || (isTransaction() ? queuedWrite != null : registry.mayWrite(call));
     }
 
     /** Returns the command itself, or one of a transaction's writes if it has any. */
     CommandSpec strictest() {
+        if (anyWrite != null && call.spec().has(Trait.CROSS_SHARD)) {
+            return anyWrite;
+        }
         return isTransaction() && queuedWrite != null ? queuedWrite : call.spec();
     }
 

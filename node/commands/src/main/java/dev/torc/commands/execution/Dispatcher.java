@@ -13,6 +13,7 @@ import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.blocking.BlockedCommand;
 import dev.torc.commands.feature.blocking.Outcome;
 import dev.torc.commands.feature.hosting.HostedSessions;
@@ -52,6 +53,7 @@ public final class Dispatcher {
         this.admission = Admission.of(call);
         this.execution = new Execution(server, call, stats, log);
         this.transactions = new Transactions(server, call, log, execution);
+        new CrossShardCommands(call, log, transactions).install();
         this.waits = new KeyWaits(server, call, execution);
         this.fastPath = new FastPath(call.server());
         Demand demand = new Demand(call);
@@ -211,7 +213,7 @@ public final class Dispatcher {
     /** An error while queueing makes EXEC refuse all commands, and an error at EXEC ends the transaction. */
     private void replyWith(Client client, Verdict.Refuse refusal) {
         fastPath.close();
-        boolean isExec = transactions.isExec(call.spec());
+        boolean isExec = call.spec().has(Trait.ENDS_MULTI);
         String error = isExec && !refusal.isRouting()
                 ? Errors.execAborted(refusal.error().replaceFirst("^ERR ", ""))
                 : refusal.error();

@@ -21,6 +21,7 @@ import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.blocking.WaitQueue;
 import dev.torc.commands.feature.caching.OutdatedKeys;
 import dev.torc.commands.feature.cluster.LeasedReads;
+import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
@@ -85,6 +86,7 @@ final class Execution {
     private final ForwardedReads forwarded;
     private final Shield shield;
     private final DroppedKeys dropped;
+    private final Reservations reservations;
     private final OtherWrites otherWrites = new OtherWrites();
 
     private final TurnWrites written;
@@ -118,6 +120,7 @@ final class Execution {
         leased.forwardBy(forwarded::answer);
         this.shield = Shield.of(server); // puts the rules of the settings in force
         this.dropped = DroppedKeys.of(call);
+        this.reservations = Reservations.of(server);
         this.written = TurnWrites.of(call);
         this.edits = EditSampler.of(call);
         this.sampler = stats.keys();
@@ -411,7 +414,13 @@ final class Execution {
 
     private void lockAndRun(CommandSpec spec, CommandHandler handler, Locking locking, long hash) {
         switch (locking) {
-            case NONE -> invoke(handler);
+            case NONE -> {
+                if (spec.has(Trait.INVALIDATES) && held == null && reservations.arePossible()) {
+                    reservations.runWithoutAny(call, () -> invoke(handler));
+                } else {
+                    invoke(handler);
+                }
+            }
             case KEY -> runOnKey(spec, handler, hash);
             case KEYS -> {
                 try {
@@ -423,11 +432,11 @@ final class Execution {
             case FIRST -> {
                 locks.clear();
                 locks.add(0); // the lowest hash
-                runUnderLocks(spec, handler);
+                runUnderLocks(spec, handler, false);
             }
             case ALL -> {
                 locks.addAll();
-                runUnderLocks(spec, handler);
+                runUnderLocks(spec, handler, registry.mayWrite(spec) || spec.isReadonly());
             }
         }
     }
@@ -521,7 +530,7 @@ final class Execution {
         call.placeKey(i, hash);
         partition.lock();
         try {
-            if (call.client().isKilled()) {
+            if (call.client().isKilled() || isReserved(false)) {
                 return;
             }
             if (!spec.isWrite()
@@ -540,7 +549,18 @@ final class Execution {
         }
         locks.clear();
         locks.add(hash);
-        runUnderLocks(spec, handler);
+        runUnderLocks(spec, handler, false);
+    }
+
+    /**
+     * Returns true if a cross-shard transaction reserves the call's keys, which are locked. The command is then
+     * postponed or refused. {@link KeyWaits} checks a blocked command, which cannot be postponed.
+     */
+    private boolean isReserved(boolean usesAnyKey) {
+        if (usesAnyKey) {
+            return reservations.holdUpForAll(call);
+        }
+        return reservations.any() && !call.isResumed() && reservations.holdUp(call, reservations.holderOfKeys(call));
     }
 
     /** Samples the key in argument {@code i}, whose partition is locked. */
@@ -580,7 +600,7 @@ final class Execution {
             }
         }
         ahead.run();
-        runUnderLocks(spec, handler);
+        runUnderLocks(spec, handler, false);
     }
 
     private void lookAtOneOf(KeyPositions keys) {
@@ -589,7 +609,7 @@ final class Execution {
     }
 
     /** Runs a command under {@link #locks}. */
-    private void runUnderLocks(CommandSpec spec, CommandHandler handler) {
+    private void runUnderLocks(CommandSpec spec, CommandHandler handler, boolean usesAnyKey) {
         boolean writes = registry.mayWrite(spec);
         if (writes) {
             ready.lock(locks);
@@ -601,7 +621,7 @@ final class Execution {
             hold(locks);
         }
         try {
-            if (call.client().isKilled()) {
+            if (call.client().isKilled() || isReserved(usesAnyKey)) {
                 return;
             }
             if (writes) {

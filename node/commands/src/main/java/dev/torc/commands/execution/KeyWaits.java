@@ -19,6 +19,7 @@ import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.blocking.Outcome;
 import dev.torc.commands.feature.blocking.ValueLoader;
 import dev.torc.commands.feature.blocking.WaitQueue;
+import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
@@ -233,7 +234,8 @@ public final class KeyWaits implements KeyWaiting {
         boolean isHeld = server.pause().isOn(nowMs) || isFrozen();
         if (isHeld || admit(command, hash, AdmissionCheck.Context.RETRY)) {
             boolean mayRun = !isHeld && !isFrozen(); // admission lets slots pass that have frozen meanwhile
-            CommandHandler handler = CommandHandler.onCollections(c -> command.waiter.again(c, mayRun));
+            CommandHandler handler = CommandHandler.onCollections(c ->
+                    command.waiter.again(c, mayRun && Reservations.of(server).holderOfKeys(c) == null));
             execution.run(command.spec, handler, hash, nowMs);
         }
     }

@@ -16,6 +16,7 @@ import dev.torc.commands.feature.blocking.Outcome;
 import dev.torc.commands.feature.blocking.PartitionWaits;
 import dev.torc.commands.feature.blocking.ReplyCopy;
 import dev.torc.commands.feature.blocking.WaitQueue;
+import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
@@ -176,6 +177,9 @@ final class ReadyKeys {
 
     /** Checks the call's command again, because it may have lost permissions or slots while it was blocked. */
     private Verdict admit(ObservedKey key, boolean isReady) {
+        if (Reservations.of(server).holderOfKeys(call) != null) {
+            return Verdict.refuse(Reservations.RESERVED); // another of its keys, such as BLMOVE's destination
+        }
         Verdict verdict = Admission.of(call).check(key.hash, AdmissionCheck.Context.SERVED);
         return verdict instanceof Verdict.Run && server.cluster() instanceof Cluster cluster
                 ? SlotCheck.of(call).checkServed(cluster.view(), key.hash, isReady)

@@ -48,7 +48,7 @@ final class ScriptRules {
         boolean declaresNoWrites = flags != null && flags.contains(ScriptFlag.NO_WRITES);
         onlyReads = declaresNoWrites || call.spec().isReadonly();
         allowsOom = flags != null && flags.contains(ScriptFlag.ALLOW_OOM);
-        wrote = false;
+        wrote = Transactions.of(call).isRunningPart(); // other shards have committed, so nothing may be refused
         SlotCheck.of(call).beginScript(flags == null || flags.contains(ScriptFlag.ALLOW_CROSS_SLOT_KEYS));
         if (flags != null && flags.contains(ScriptFlag.NO_CLUSTER) && call.showsCluster()) {
             return "ERR Can not run script on cluster, 'no-cluster' flag is set.";

@@ -10,6 +10,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.protocol.reply.Errors;
 import java.util.Objects;
@@ -60,7 +61,9 @@ final class ServerChecks {
     }
 
     Verdict diskAndRole(Call call, long hash, Context context) {
-        CommandSpec spec = server.commands().isScript(call.spec()) ? resembledByScript(call) : call.spec();
+        CommandSpec spec = server.commands().isScript(call.spec())
+                ? resembledByScript(call)
+                : call.spec().has(Trait.CROSS_SHARD) ? demand.strictest() : call.spec();
         String error = spec.isWrite() || spec == ping ? server.persistence().writeRefusal() : null;
         if (error == null) {
             error = server.replication().refusal(spec, call.nowMs());

@@ -35,6 +35,8 @@ final class SlotCheck implements AdmissionCheck {
     private static final StateKey<Call, SlotCheck> KEY = new StateKey<>(SlotCheck::new);
     private static final Verdict CROSS_SLOT = refuse(Errors.CROSS_SLOT.text());
     private static final Verdict NOT_SERVED = refuse(Errors.SLOT_NOT_SERVED.text());
+    private static final Verdict MISSES_SHARDS = Verdict.refuse(
+            "ERR INVALIDATE would reach only this shard (expected: outside of MULTI, or through a proxy)");
 
     private final Call call;
     private final ClusterSettings settings;
@@ -50,6 +52,9 @@ final class SlotCheck implements AdmissionCheck {
     private int sharedSlot;
 
     private boolean scriptCrossesSlots;
+
+    /** Whether the running transaction is this shard's share of a cross-shard one, so that it may use any slots. */
+    private boolean isCrossShard;
 
     private SlotCheck(Call call) {
         this.call = call;
@@ -98,13 +103,21 @@ final class SlotCheck implements AdmissionCheck {
             return Verdict.RUN; // EXEC forwards the whole transaction
         }
         if (context == Context.QUEUED) {
-            return verdict instanceof Verdict.Run && !sharesSlot(view, hash) ? CROSS_SLOT : verdict;
+            return verdict instanceof Verdict.Run && !isCrossShard ? inTransaction(view, hash) : verdict;
         }
         if (registry.locking(call.spec()) != Locking.KEY) {
             admittedIn = view;
             sharedSlot = -1;
+            isCrossShard = call.spec().has(Trait.CROSS_SHARD);
         }
         return verdict;
+    }
+
+    private Verdict inTransaction(ClusterView view, long hash) {
+        if (registry.isForAllShards(call.spec()) && !call.client().forOneShard() && view.shardsWithSlots() > 1) {
+            return MISSES_SHARDS;
+        }
+        return sharesSlot(view, hash) ? Verdict.RUN : CROSS_SLOT;
     }
 
     /** Begins the call's script. Unless it may cross slots, its commands must stay with its first key. */

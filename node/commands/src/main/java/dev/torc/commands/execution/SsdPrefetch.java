@@ -68,7 +68,7 @@ final class SsdPrefetch implements AdmissionCheck {
         places.clear();
         if (call.client().transaction() == null) {
             add(call.spec(), call.db());
-        } else if (Transactions.of(call).isExec(call.spec())) {
+        } else if (call.spec().has(Trait.ENDS_MULTI)) {
             Transactions.of(call).checkQueued(addQueued);
         }
         if (places.isEmpty() || !call.client().mayAwaitValues()) {

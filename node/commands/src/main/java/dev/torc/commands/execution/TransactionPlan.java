@@ -10,7 +10,10 @@ import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.blocking.WatchedKeys;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.SlotSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,7 @@ final class TransactionPlan {
     private final List<MovedCommand> moved = new ArrayList<>();
     private long begin;
     private long end;
+    private boolean usesAnyKey;
 
     TransactionPlan(Call call) {
         this.registry = call.server().commands();
@@ -66,6 +70,7 @@ final class TransactionPlan {
         }
         begin = transaction.first();
         end = 0;
+        usesAnyKey = false;
         boolean hasBegun = watched != null;
         boolean moves = false;
         for (long at = begin; at != 0; at = KeptRequest.next(at)) {
@@ -87,6 +92,32 @@ final class TransactionPlan {
 
     LockSet locks() {
         return locks;
+    }
+
+    /** Whether a command may use keys that it does not name. */
+    boolean usesAnyKey() {
+        return usesAnyKey;
+    }
+
+    /** Whether a command runs before the locked part, so that EXEC cannot start again once it holds the locks. */
+    boolean runsAhead(Transaction transaction) {
+        return begin != transaction.first()
+                || !moved.isEmpty() && moved.getFirst().runsAhead();
+    }
+
+    /** Returns the hash slots of the named and watched keys. Points the call at other arguments. */
+    SlotSet hashSlots(Transaction transaction, @Nullable WatchedKeys watched) {
+        BitSet slots = new BitSet();
+        if (watched != null) {
+            watched.keys().forEach(key -> slots.set(Hasher.slot(key.hash)));
+        }
+        for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
+            KeyPositions keys = call.keys(pointAt(at));
+            for (int i = 0; i < keys.count(); i++) {
+                slots.set(Hasher.slot(call.hash(keys.position(i))));
+            }
+        }
+        return SlotSet.of(slots);
     }
 
     /** Returns the first {@link KeptRequest} of the locked part, or {@link #end} if that is empty. */
@@ -128,6 +159,7 @@ final class TransactionPlan {
         Locking locking = registry.locking(spec, call);
         if (locking == Locking.ALL || locking == Locking.FIRST || registry.locksAsItGoes(spec)) {
             locks.addAll();
+            usesAnyKey = true;
         } else if (locking == Locking.KEY) {
             locks.add(KeptRequest.keyHash(request));
         } else if (locking == Locking.KEYS) {

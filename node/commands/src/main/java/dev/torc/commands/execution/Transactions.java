@@ -15,10 +15,13 @@ import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.blocking.WatchedKeys;
+import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.notes.OpenTransaction.Part;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transactions {
     private static final StateKey<Call, Transactions> KEY = new StateKey<>();
+    private static final Gate OPEN = () -> true;
 
     private final ServerState server;
     private final CommandRegistry registry;
@@ -42,7 +46,12 @@ public final class Transactions {
     private final Execution execution;
     private final Admission admission;
     private final TransactionPlan plan;
-    private final @Nullable CommandSpec exec;
+    private final Reservations reservations;
+    private final Ending exec = this::exec;
+    private boolean isRunningPart;
+
+    /** Whether a command of the current transaction has run. */
+    private boolean hasStarted;
 
     public Transactions(ServerState server, Call call, WriteLog log, Execution execution) {
         this.admission = Admission.of(call);
@@ -52,8 +61,8 @@ public final class Transactions {
         this.log = log;
         this.execution = execution;
         this.plan = new TransactionPlan(call);
+        this.reservations = Reservations.of(server);
         call.states().set(KEY, this);
-        this.exec = registry.table().own("exec");
     }
 
     static void register(CommandRegistry.Builder commands) {
@@ -78,10 +87,6 @@ public final class Transactions {
     /** Whether MULTI queues a command. */
     boolean isQueued(CommandSpec spec) {
         return !spec.has(Trait.NOT_QUEUED);
-    }
-
-    boolean isExec(@Nullable CommandSpec spec) {
-        return spec == exec;
     }
 
     /** @param hash the hash of the command's key, if it has exactly one */
@@ -155,6 +160,25 @@ public final class Transactions {
     }
 
     void exec() {
+        endMulti(exec);
+    }
+
+    /** What a command that ends MULTI does with the transaction. */
+    @FunctionalInterface
+    interface Ending {
+        /** Replies, or postpones the client without having run anything. The {@link #plan} is made. */
+        void run(Transaction transaction, @Nullable WatchedKeys watched);
+    }
+
+    /** Runs under a transaction's locks and in its journal group, if no watched key has changed. */
+    @FunctionalInterface
+    interface Gate {
+        /** Returns whether the commands run now. If not, it has replied or postponed the client. */
+        boolean opens();
+    }
+
+    /** Takes the client's transaction and watched keys, and gives them back if the client is postponed. */
+    void endMulti(Ending ending) {
         Client client = call.client();
         Transaction transaction = client.transaction();
         if (transaction == null) {
@@ -164,33 +188,89 @@ public final class Transactions {
             call.reply().error(Errors.EXEC_ABORTED);
         } else {
             client.transaction(null);
+            hasStarted = false;
             WatchedKeys watched = WatchedKeys.take(client); // the transaction's own changes do not matter
-            Call.Request outer = call.request();
-            client.inExec(true);
-            call.watching(watched != null);
             try {
-                run(client, transaction, watched);
+                planAndEnd(transaction, watched, ending);
             } finally {
-                client.inExec(false);
-                call.watching(false);
-                call.request(outer);
-                plan.forgetMoved();
-                transaction.free();
-                if (watched != null) {
-                    watched.forget();
+                if (client.postponed() && !hasStarted) {
+                    client.transaction(transaction);
+                    if (watched != null) {
+                        watched.giveBack(client);
+                    }
+                } else {
+                    transaction.free();
+                    if (watched != null) {
+                        watched.forget();
+                    }
                 }
             }
         }
     }
 
-    private void run(Client client, Transaction transaction, @Nullable WatchedKeys watched) {
-        long nowMs = call.nowMs();
-        String refusal = plan.make(transaction, watched);
-        if (refusal != null) {
-            call.reply().error(Errors.execAborted(refusal));
-            return;
+    private void planAndEnd(Transaction transaction, @Nullable WatchedKeys watched, Ending ending) {
+        Client client = call.client();
+        Call.Request outer = call.request();
+        client.inExec(true);
+        call.watching(watched != null);
+        try {
+            String refusal = plan.make(transaction, watched);
+            if (refusal == null) {
+                ending.run(transaction, watched);
+            } else {
+                call.reply().error(Errors.execAborted(refusal));
+            }
+        } finally {
+            client.inExec(false);
+            call.watching(false);
+            call.request(outer);
+            plan.forgetMoved();
         }
-        if (watched == null) {
+    }
+
+    TransactionPlan plan() {
+        return plan;
+    }
+
+    private void exec(Transaction transaction, @Nullable WatchedKeys watched) {
+        if (plan.runsAhead(transaction) && plan.begin() != plan.end() && reservations.arePossible()) {
+            reservations.runWithoutAny(call, () -> run(transaction, watched, OPEN));
+        } else {
+            run(transaction, watched, OPEN);
+        }
+    }
+
+    /**
+     * Runs the commands of a prepared part that other shards have committed, as of the time at which it was prepared.
+     * They were admitted then, and its keys are reserved for them.
+     */
+    void runPart(Transaction commands, Part part, Gate gate) {
+        Client client = call.client();
+        long nowMs = call.nowMs();
+        call.begin(client, call.spec(), part.createdMs());
+        isRunningPart = true;
+        try {
+            planAndEnd(commands, null, (_, _) -> {
+                plan.locks().add(SlotSet.firstHash(part.slot()));
+                call.watching(true); // the part is no fill, and may depend on what the client has read
+                run(commands, null, gate);
+            });
+        } finally {
+            isRunningPart = false;
+            call.begin(client, call.spec(), nowMs);
+        }
+    }
+
+    boolean isRunningPart() {
+        return isRunningPart;
+    }
+
+    /** Runs the planned transaction. */
+    void run(Transaction transaction, @Nullable WatchedKeys watched, Gate gate) {
+        Client client = call.client();
+        long nowMs = call.nowMs();
+        boolean runsAhead = plan.runsAhead(transaction);
+        if (runsAhead) {
             call.reply().array(transaction.count());
         }
         runInOrder(client, transaction.first(), plan.begin(), nowMs);
@@ -200,7 +280,7 @@ public final class Transactions {
                 runMoved(client, moved.get(i), nowMs);
             }
         }
-        if (!runLockedPart(client, transaction, watched, nowMs)) {
+        if (!runLockedPart(transaction, watched, gate, runsAhead, nowMs)) {
             return;
         }
         client.lastWrite(log.endPosition());
@@ -212,27 +292,41 @@ public final class Transactions {
         runInOrder(client, plan.end(), 0, nowMs);
     }
 
-    /** Returns false if nothing has run, because a watched key has changed or the client was killed. */
-    private boolean runLockedPart(Client client, Transaction transaction, @Nullable WatchedKeys watched, long nowMs) {
+    /**
+     * Returns false if the commands have not run.
+     *
+     * @param hasBegun whether the reply has begun, because commands have run ahead. No keys are watched or reserved
+     */
+    private boolean runLockedPart(
+            Transaction transaction, @Nullable WatchedKeys watched, Gate gate, boolean hasBegun, long nowMs) {
+        Client client = call.client();
         LockSet locks = plan.locks();
         execution.ready().lock(locks);
         execution.hold(locks);
         try {
-            if (client.isKilled()) {
+            if (client.isKilled() || !hasBegun && isReserved(transaction, watched)) {
                 return false;
             }
-            if (watched != null) {
-                if (watched.isChanged(nowMs)) {
-                    if (log.hasReadLeases()) {
-                        log.sawAll(); // the failure reveals a write
-                    }
-                    call.reply().nullArray();
+            if (watched != null && watched.isChanged(nowMs)) {
+                if (log.hasReadLeases()) {
+                    log.sawAll(); // the failure reveals a write
+                }
+                call.reply().nullArray();
+                return false;
+            }
+            log.beginGroup();
+            try {
+                if (!gate.opens()) {
                     return false;
                 }
-                call.reply().array(transaction.count());
+                if (!hasBegun) {
+                    call.reply().array(transaction.count());
+                }
+                runLockedCommands(client, nowMs);
+                return true;
+            } finally {
+                log.endGroup();
             }
-            runAsGroup(client, nowMs);
-            return true;
         } finally {
             execution.letGo(locks);
             locks.unlock();
@@ -240,24 +334,31 @@ public final class Transactions {
         }
     }
 
-    private void runAsGroup(Client client, long nowMs) {
-        log.beginGroup();
-        try {
-            long from = plan.begin();
-            for (int i = 0; i < plan.moved().size(); i++) {
-                MovedCommand moved = plan.moved().get(i);
-                runInOrder(client, from, moved.request, nowMs);
-                if (moved.runsAhead() || begin(client, moved.request, nowMs)) {
-                    moved.takePlace(client.protocol());
-                }
-                from = KeptRequest.next(moved.request);
-            }
-            runInOrder(client, from, plan.end(), nowMs);
-            // Waiting clients come last, so that they do not see values which the transaction has removed again.
-            execution.serve(plan.locks());
-        } finally {
-            log.endGroup();
+    /** Returns true after postponing or refusing a transaction whose keys a cross-shard one reserves. */
+    private boolean isReserved(Transaction transaction, @Nullable WatchedKeys watched) {
+        if (isRunningPart) {
+            return false;
         }
+        if (plan.usesAnyKey()) {
+            return reservations.holdUpForAll(call);
+        }
+        return reservations.any()
+                && reservations.holdUp(call, reservations.holderOf(plan.hashSlots(transaction, watched)));
+    }
+
+    private void runLockedCommands(Client client, long nowMs) {
+        long from = plan.begin();
+        for (int i = 0; i < plan.moved().size(); i++) {
+            MovedCommand moved = plan.moved().get(i);
+            runInOrder(client, from, moved.request, nowMs);
+            if (moved.runsAhead() || begin(client, moved.request, nowMs)) {
+                moved.takePlace(client.protocol());
+            }
+            from = KeptRequest.next(moved.request);
+        }
+        runInOrder(client, from, plan.end(), nowMs);
+        // Waiting clients come last, so that they do not see values which the transaction has removed again.
+        execution.serve(plan.locks());
     }
 
     /**
@@ -299,6 +400,10 @@ public final class Transactions {
     /** Points the call at a queued command. Replies and returns false if the client has lost the right to it. */
     private boolean begin(Client client, long request, long nowMs) {
         pointAt(client, request, nowMs);
+        if (isRunningPart) {
+            admission.assumeAdmitted();
+            return true;
+        }
         if (admission.check(KeptRequest.keyHash(request), AdmissionCheck.Context.EXEC)
                 instanceof Verdict.Refuse refusal) {
             call.reply().error(refusal.error());
@@ -314,6 +419,7 @@ public final class Transactions {
 
     private void runBegun(long request, long nowMs) {
         CommandSpec spec = call.spec();
+        hasStarted = true;
         execution.runLocked(spec, Objects.requireNonNull(registry.handler(spec)), KeptRequest.keyHash(request), nowMs);
     }
 }

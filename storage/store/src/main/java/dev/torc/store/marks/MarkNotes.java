@@ -4,6 +4,7 @@ import dev.torc.store.Change;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.PassingNotes;
+import dev.torc.store.notes.TransactionNotes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,10 +56,15 @@ public record MarkNotes(List<Own> own, List<Arrival> arrivals) {
         return change.effect() == Change.Effect.NOTE && text(change).startsWith(Notes.HEARD);
     }
 
-    /** Whether a change is a mark or a passing note. Both are frequent, and change no key's value. */
+    /** Whether a change is a mark, a passing note or a transaction note. These are frequent, and change no key's value. */
     public static boolean isBookkeeping(Change change) {
-        return isOne(change)
-                || change.effect() == Change.Effect.NOTE && text(change).startsWith(PassingNotes.WORD);
+        if (change.effect() != Change.Effect.NOTE) {
+            return false;
+        }
+        String text = text(change);
+        return text.startsWith(Notes.HEARD)
+                || text.startsWith(PassingNotes.WORD)
+                || text.startsWith(TransactionNotes.WORD);
     }
 
     /** Returns the text of a change of a note. */

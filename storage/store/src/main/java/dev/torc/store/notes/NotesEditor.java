@@ -6,10 +6,20 @@ package dev.torc.store.notes;
  */
 public final class NotesEditor {
     private final Notes notes = new Notes();
+    private final TransactionNotes transactions = new TransactionNotes();
 
     /** Returns the notes that this editor changes. */
     public Notes notes() {
         return notes;
+    }
+
+    public TransactionNotes transactions() {
+        return transactions;
+    }
+
+    /** Removes the open transactions, because other data is about to be loaded. */
+    public void clearTransactions() {
+        transactions.clear();
     }
 
     /**
@@ -17,6 +27,6 @@ public final class NotesEditor {
      * text or the text is too long.
      */
     public boolean put(int db, String text, long number) {
-        return notes.put(db, text, number);
+        return text.startsWith(TransactionNotes.WORD) ? transactions.apply(text) : notes.put(db, text, number);
     }
 }

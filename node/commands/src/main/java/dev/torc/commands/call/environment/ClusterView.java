@@ -204,6 +204,10 @@ public final class ClusterView {
         return ok;
     }
 
+    public int shardsWithSlots() {
+        return (int) ranges.stream().filter(slots -> !slots.isEmpty()).count();
+    }
+
     /** Returns how many slots have a shard. */
     public int assignedSlots() {
         return assigned;

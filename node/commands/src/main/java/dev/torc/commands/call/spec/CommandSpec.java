@@ -130,6 +130,11 @@ public final class CommandSpec {
         return has(CommandFlag.DENYOOM);
     }
 
+    /** Whether the command runs queued or prepared commands, which are counted and logged instead of it. */
+    public boolean runsQueued() {
+        return has(Trait.ENDS_MULTI) || has(Trait.CROSS_SHARD);
+    }
+
     public boolean isAdmin() {
         return has(CommandFlag.ADMIN);
     }

@@ -69,6 +69,10 @@ public enum Trait {
     MAY_REPLICATE,
     /** The command runs at once inside MULTI. */
     NOT_QUEUED,
+    /** The command ends MULTI, and is admitted together with the queued commands. */
+    ENDS_MULTI,
+    /** The command is a step of a cross-shard transaction. It counts as a write, and needs the permission for EXEC. */
+    CROSS_SHARD,
     /**
      * The command may wait for a thread that needs a partition, or for a lock that such a thread holds. So it runs
      * before or after the locked part of a transaction, and in no script.

@@ -3,8 +3,10 @@ package dev.torc.commands.feature.blocking;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -39,6 +41,11 @@ public final class ObservedKey {
         this.hash = hash;
         this.name = name;
         this.next = next;
+    }
+
+    /** Returns the slot whose shard owns the key. */
+    public int homeSlot(Keyspace keyspace) {
+        return keyspace.whole().home(db, Hasher.slot(hash));
     }
 
     boolean is(int inDb, byte[] itsName) {

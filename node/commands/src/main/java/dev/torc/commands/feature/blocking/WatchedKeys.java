@@ -182,6 +182,16 @@ public final class WatchedKeys implements ClientState {
         return changed || watches.stream().anyMatch(watch -> watch.hasChangedUnnoticed(nowMs));
     }
 
+    /** Returns the keys. Their partitions are locked. */
+    public List<ObservedKey> keys() {
+        return watches.stream().map(watch -> watch.key).toList();
+    }
+
+    /** Undoes {@link #take}. */
+    public void giveBack(Client client) {
+        client.states().set(KEY, this);
+    }
+
     public void addPartitions(LockSet to) {
         watches.forEach(watch -> to.add(watch.key.hash));
     }

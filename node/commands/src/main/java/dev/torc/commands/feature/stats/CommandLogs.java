@@ -96,6 +96,6 @@ public final class CommandLogs {
     private static boolean isSent(Call call) {
         return !call.inScript()
                 && !call.spec().isSkipSlowlog()
-                && !call.spec().name().equals("exec");
+                && !call.spec().runsQueued();
     }
 }

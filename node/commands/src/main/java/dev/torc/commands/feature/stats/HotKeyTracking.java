@@ -36,7 +36,7 @@ public final class HotKeyTracking {
         HotKeySession current = session;
         if (current == null || !current.isActive(call.nowMs())) {
             isActive(call.nowMs());
-        } else if (!call.inScript() && !call.spec().name().equals("exec")) {
+        } else if (!call.inScript() && !call.spec().runsQueued()) {
             current.add(loop, call, ns, replyMark);
         }
     }

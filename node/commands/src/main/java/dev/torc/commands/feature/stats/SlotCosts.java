@@ -31,7 +31,7 @@ public final class SlotCosts {
      * @param replyMark the output's mark before the reply
      */
     public void add(Call call, long ns, long replyMark) {
-        int slot = call.inScript() || call.spec().name().equals("exec") ? -1 : slotOf(call);
+        int slot = call.inScript() || call.spec().runsQueued() ? -1 : slotOf(call);
         if (slot < 0) {
             return;
         }

@@ -8,6 +8,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.memory.Memory;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public final class PermissionCheck implements AdmissionCheck {
     private final ServerState server;
     private final Users users;
     private final Function<Client, String> describe;
+    private final @Nullable CommandSpec exec;
     private final int[] wrong = {0};
 
     /** @param describe returns a client's description for the log */
@@ -24,11 +26,14 @@ public final class PermissionCheck implements AdmissionCheck {
         this.server = server;
         this.users = Users.of(server);
         this.describe = describe;
+        this.exec = server.commands().table().own("exec");
     }
 
     @Override
     public Verdict check(Call call, long hash, Context context) {
-        return verdictOn(call.spec(), call, context);
+        CommandSpec spec = call.spec();
+        boolean standsForExec = exec != null && spec.has(Trait.CROSS_SHARD) && !spec.isAdmin();
+        return verdictOn(standsForExec ? exec : spec, call, context);
     }
 
     /** Checks a command with the call's client and arguments. */
