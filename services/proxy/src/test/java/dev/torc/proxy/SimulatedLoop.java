@@ -69,6 +69,11 @@ final class SimulatedLoop implements EventLoop {
             ended = true;
         }
 
+        /** Closes the connection without telling the proxy, whose process has died. */
+        void abandon() {
+            closed = true;
+        }
+
         /** Shown when a test waits in vain. */
         @Override
         public String toString() {

@@ -47,6 +47,7 @@ public final class ClientLoop {
     private final UserLinks links;
     private final Requests requests = new Requests(COMMANDS_MAX);
     private final RequestParser parser = new RequestParser(requests);
+    private final TransactionParts.Reader transactionReader = new TransactionParts.Reader();
     private final Dispatcher dispatcher;
     private final WarmUp warmUp;
     private final PrimariesInfo primariesInfo;
@@ -65,6 +66,7 @@ public final class ClientLoop {
     private Placement placement;
     private long nextTrackingCheckNs;
     private long tickedNs;
+    private long transactions;
 
     public ClientLoop(EventLoop loop, ProxyState proxy, LoopMemory memory) {
         this.loop = loop;
@@ -232,6 +234,15 @@ public final class ClientLoop {
 
     Requests requests() {
         return requests;
+    }
+
+    TransactionParts.Reader transactionReader() {
+        return transactionReader;
+    }
+
+    /** Returns a number that no other cross-shard transaction of this loop has. */
+    long nextTransaction() {
+        return ++transactions;
     }
 
     RequestParser parser() {

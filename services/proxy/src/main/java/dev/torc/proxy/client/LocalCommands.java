@@ -55,7 +55,7 @@ final class LocalCommands {
             case "wait", "waitaof" -> client.writes().await(spec, words);
             case "multi" -> client.transaction().begin();
             case "exec" -> client.transaction().execute();
-            case "watch" -> client.transaction().watch(words, keys.of(spec, words, client));
+            case "watch" -> client.transaction().watch(spec, words, keys);
             case "discard" -> {
                 if (!client.transaction().isOpen()) {
                     yield client.refuse(Errors.DISCARD_WITHOUT_MULTI);

@@ -542,6 +542,30 @@ final class RequestQueue {
         goOn();
     }
 
+    /** Ends a request that its sender has carried out in several steps, with a reply or an error. */
+    void conclude(ClientRequest request, long address, int length) {
+        conclude(request, () -> finish(request, address, length));
+    }
+
+    void conclude(ClientRequest request, byte[] reply) {
+        conclude(request, () -> finish(request, reply));
+    }
+
+    void conclude(ClientRequest request, String error) {
+        conclude(request, () -> finish(request, error));
+    }
+
+    private void conclude(ClientRequest request, Runnable finish) {
+        if (gone) {
+            drop(request);
+            return;
+        }
+        loop.stats().requests++;
+        loop.stats().answered(loop.nowNs() - request.arrivedNs);
+        finish.run();
+        goOn();
+    }
+
     /** Ends a request with an error. */
     private void finish(ClientRequest request, String error) {
         disconnectIfMuted(request);

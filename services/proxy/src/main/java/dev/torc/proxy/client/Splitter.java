@@ -37,54 +37,16 @@ final class Splitter {
 
     /** Sends one part for each group of keys. */
     boolean split(Client client, CommandSpec spec, CommandWords words, KeyGroups keys) {
-        int step = spec.keyStep(); // MSET has a value behind each key
-        int trailing = -spec.lastKey() - 1; // JSON.MGET has a path behind all keys
-        if ((words.count() - spec.firstKey() - trailing) % step != 0) {
+        if (!KeySplit.isComplete(spec, words)) {
             return client.refuse(Rejection.wrongArity(spec));
         }
         loop.warmUp().forget(client, spec, words);
-        long[] sorted = keys.sorted(words, client);
-        int parts = 1;
-        for (int i = 1; i < sorted.length; i++) {
-            parts += group(sorted[i]) == group(sorted[i - 1]) ? 0 : 1;
-        }
-
-        int[] partOfKey = new int[sorted.length];
-        Merge merge = Merges.ofKeys(spec, pool, parts, partOfKey);
-        int part = 0;
-        for (int from = 0; from < sorted.length; part++) {
-            int to = from;
-            while (to < sorted.length && group(sorted[to]) == group(sorted[from])) {
-                partOfKey[(int) sorted[to++]] = part;
-            }
-            encoder.command(spec.firstKey() + (to - from) * step + trailing).words(words, 0, spec.firstKey());
-            for (int i = from; i < to; i++) {
-                int at = keys.position((int) sorted[i]);
-                encoder.words(words, at, at + step);
-            }
-            encoder.words(words, words.count() - trailing, words.count());
-            send(client, spec, words, group(sorted[from]), merge, written(spec, words, keys, sorted, from, to));
-            from = to;
+        KeySplit split = new KeySplit(client, spec, words, keys);
+        while (split.next()) {
+            split.encode(encoder);
+            send(client, spec, words, split.group(), split.merge(), loop.hotKeys() == null ? null : split.written());
         }
         return true;
-    }
-
-    /** Returns the hashes of a part's keys if the command writes them. */
-    private static int[] written(
-            CommandSpec spec, CommandWords words, KeyGroups keys, long[] sorted, int from, int to) {
-        if (spec.isReadonly()) {
-            return WrittenKeys.NONE;
-        }
-        int[] hashes = new int[to - from];
-        for (int i = from; i < to; i++) {
-            int at = keys.position((int) sorted[i]);
-            hashes[i - from] = WrittenKeys.hash(words.address(at), words.length(at));
-        }
-        return hashes;
-    }
-
-    private static int group(long groupAndKey) {
-        return (int) (groupAndKey >> 32);
     }
 
     private void send(

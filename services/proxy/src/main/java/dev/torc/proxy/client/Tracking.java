@@ -245,7 +245,7 @@ final class Tracking {
         }
     }
 
-    private void allChanged() {
+    void allChanged() {
         push(ALL_CHANGED);
     }
 

@@ -6,25 +6,25 @@ import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.LinkTable;
-import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.merge.Merges;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transaction of one client, from MULTI to EXEC. The proxy queues the commands and sends them to their node in one
- * piece. So no other client's command comes between them, and no connection is tied up. All keys must be of one group,
- * unless the option split-multi allows a {@link SplitTransaction}.
+ * The transaction of one client, from WATCH or MULTI to EXEC. The proxy queues the commands. If all keys are of one
+ * group, it sends them to their node in one piece, so no other client's command comes between them, and no connection is
+ * tied up. Otherwise EXEC starts a {@link CrossShardTransaction}, or with the option split-multi a
+ * {@link SplitTransaction}.
  *
- * <p>WATCH needs a connection of its own until EXEC, DISCARD or UNWATCH, because a node keeps the watched keys for each
- * connection.
- *
- * <p>The proxy itself answers MULTI and QUEUED, so a command that the node refuses shows only at EXEC.
+ * <p>A command that Redis would queue gets QUEUED here too, and a refusal shows only at EXEC. Some clients stay inside
+ * MULTI for good after any other reply.
  */
 final class Transaction {
     /** Most bytes of commands that a client may queue. */
@@ -44,9 +44,9 @@ final class Transaction {
 
     private final ClientLoop loop;
     private final Client client;
-    private final Encoder commands;
     private final KeyPositions positions = new KeyPositions();
     private final SplitTransaction parts = new SplitTransaction();
+    private Encoder commands;
     private boolean open;
 
     /** Whether the option split-multi was on at MULTI. */
@@ -55,6 +55,13 @@ final class Transaction {
     private boolean hasSeveralGroups;
     private boolean hasCommandWithoutKeys;
     private boolean writesToAllShards;
+    private boolean hasReads;
+
+    /** Whether a single command needs several groups or all shards. */
+    private boolean hasSpanningCommand;
+
+    /** The error for EXEC, because the proxy cannot run a queued command; or null. */
+    private @Nullable String problem;
 
     /** Whether a queued command waits for other nodes, such as INVALIDATE. */
     boolean awaitsCluster;
@@ -66,11 +73,8 @@ final class Transaction {
     private int group = ClientRequest.ANY_GROUP;
     private int[] written = WrittenKeys.NONE;
 
-    /** Connection that watches keys, or null if no key is watched. */
-    private @Nullable NodeLink watch;
-
-    private int watchedGroup;
-    private int watchedKeys;
+    /** Null if no key is watched. */
+    private @Nullable Watches watch;
 
     /** The placement by which the latest group was found. */
     private Placement placement;
@@ -106,7 +110,7 @@ final class Transaction {
 
     /** Returns how many keys WATCH has named. */
     int watchedKeys() {
-        return watch == null ? 0 : watchedKeys;
+        return watch == null ? 0 : watch.keys();
     }
 
     /** Returns how many commands MULTI has queued; -1 outside of MULTI. */
@@ -148,41 +152,31 @@ final class Transaction {
 
     void add(CommandSpec spec, Route route, CommandWords words, int keys) {
         notePlacement();
-        boolean isKeyless = keys == ClientRequest.ANY_GROUP;
-        boolean spans = hasSeveralGroups
-                || !isKeyless && group != ClientRequest.ANY_GROUP && !placement.areTogether(keys, group) && !regrouped;
-        String error = null;
-        if (route == Route.REFUSED || route == Route.SUBSCRIBE || spec.has(CommandFlag.NO_MULTI)) {
-            error = Errors.NOT_INSIDE_MULTI.text();
-        } else if (route == Route.LOCAL && !HARMLESS.contains(spec.name())) {
-            error = "ERR '" + spec.fullName().replace('|', ' ') + "' inside MULTI (expected: before MULTI)";
-        } else if ((route == Route.ALL || route == Route.SCAN)
-                && loop.placement().shards().size() > 1) {
-            error = "ERR '" + spec.name() + "' inside MULTI (expected: commands on keys of one hash slot)";
-        } else if (isForOtherServers(spec)) {
-            error = "ERR '" + spec.fullName().replace('|', ' ')
-                    + "' inside MULTI (expected: outside of it, because the servers are independent)";
-        } else if (keys == KeyGroups.SEVERAL || spans && (watch != null || isKeyless || hasCommandWithoutKeys)) {
-            // A command without keys belongs to no part, and may count on all before it.
-            error = KeyGroups.crossSlot(loop.placement());
-        } else if (spans && !maySplit) {
-            error = KeyGroups.crossSlotInMulti(loop.placement());
-        } else if (commands.length() + words.encodedLength() > BYTES_MAX) {
-            error = Errors.TRANSACTION_TOO_LARGE.text();
-        }
-        if (error != null) {
+        if (spec.has(CommandFlag.NO_MULTI) || commands.length() + words.encodedLength() > BYTES_MAX) {
             refused = true;
-            client.refuse(error);
+            client.refuse(spec.has(CommandFlag.NO_MULTI) ? Errors.NOT_INSIDE_MULTI : Errors.TRANSACTION_TOO_LARGE);
             return;
         }
-        group = isKeyless ? group : keys;
-        hasSeveralGroups = spans;
+        boolean isForAllShards = canSpanShards()
+                && TransactionParts.isForAllShards(spec)
+                && (placement.shards().size() > 1 || route != Route.ALL);
+        if (problem == null && !isForAllShards) {
+            problem = problemOf(spec, route, words, keys);
+        }
+        boolean isKeyless = keys == ClientRequest.ANY_GROUP;
+        if (isForAllShards || keys == KeyGroups.SEVERAL) {
+            hasSpanningCommand = true;
+        } else if (!isKeyless) {
+            hasSeveralGroups |= group != ClientRequest.ANY_GROUP && !placement.areTogether(keys, group) && !regrouped;
+            group = keys;
+        }
         hasCommandWithoutKeys |= isKeyless;
-        writesToAllShards |= route == Route.ALL && spec.isWrite();
+        writesToAllShards |= route == Route.ALL && spec.isWrite() && !isForAllShards;
         if (maySplit) {
             parts.add(keys);
         }
         readOnly &= spec.isReadonly();
+        hasReads |= spec.isReadonly();
         demandsFreshness |= route == Route.READERS;
         if (loop.hotKeys() != null) {
             written = WrittenKeys.join(written, WrittenKeys.of(spec, words, positions));
@@ -191,6 +185,34 @@ final class Transaction {
         count++;
         commands.all(words);
         client.queue().answer(Answer.QUEUED);
+    }
+
+    private boolean canSpanShards() {
+        return placement.isCluster()
+                && placement.connected().size() == placement.shards().size();
+    }
+
+    /** Returns the error for EXEC if the proxy cannot run a command in a transaction, or else null. */
+    private @Nullable String problemOf(CommandSpec spec, Route route, CommandWords words, int keys) {
+        if (keys == KeyGroups.SEVERAL) {
+            if (route != Route.SPLIT) {
+                return CrossSlot.report(client, spec, words);
+            }
+            return KeySplit.isComplete(spec, words) ? null : aborted(spec, "lacks a value");
+        }
+        if (route == Route.REFUSED || route == Route.SUBSCRIBE || route == Route.LOCAL && !HARMLESS.contains(spec.name())) {
+            return aborted(spec, "inside MULTI (expected: before MULTI)");
+        }
+        if ((route == Route.ALL || route == Route.SCAN) && placement.shards().size() > 1) {
+            return aborted(spec, "inside MULTI would reach only one shard (expected: outside of MULTI)");
+        }
+        return isForOtherServers(spec)
+                ? aborted(spec, "inside MULTI (expected: outside of it, because the servers are independent)")
+                : null;
+    }
+
+    private static String aborted(CommandSpec spec, String why) {
+        return Errors.execAborted("'" + spec.fullName().replace('|', ' ') + "' " + why);
     }
 
     /** Whether a command in the transaction concerns all servers, but would reach only the one that has the keys. */
@@ -204,13 +226,13 @@ final class Transaction {
         if (!open) {
             return client.refuse(Errors.EXEC_WITHOUT_MULTI);
         }
-        NodeLink own = watch;
-        if (own != null && mustWaitForWatch()) {
+        if (watch != null && mustWaitForWatch()) {
             return false;
         }
-        if (refused) {
+        if (refused || problem != null) {
+            String error = refused ? Errors.EXEC_ABORTED.text() : Objects.requireNonNull(problem);
             discard();
-            return client.refuse(Errors.EXEC_ABORTED);
+            return client.refuse(error);
         }
         if (writesToAllShards) {
             ShardCheck.Result shards = client.checkShards();
@@ -223,49 +245,75 @@ final class Transaction {
                 return client.refuse(Errors.execAborted(hasFailed ? ShardCheck.FAILURE : NEW_SHARD));
             }
         }
-        if (demandsFreshness
-                && group == ClientRequest.ANY_GROUP
-                && loop.placement().shards().size() > 1) {
-            discard();
-            return client.refuse(Errors.execAborted(FOR_WHICH_SHARD));
-        }
         notePlacement();
-        if (regrouped && own == null) {
+        if (regrouped && watch == null) {
             discard();
             return client.refuse(Errors.execAborted("the proxy has changed to other pools or routes"));
         }
-        boolean otherGroup = own != null
-                && group != ClientRequest.ANY_GROUP
-                && !placement.areTogether(group, watchedGroup)
-                && !regrouped;
-        if (own != null && (!reachesWatchedKeys(own) || otherGroup)) {
+        if (watch != null && (regrouped || !watch.areIntact(placement))) {
             discard();
             // The null array says that a watched key may have changed.
-            return otherGroup
-                    ? client.refuse(KeyGroups.crossSlot(loop.placement()))
-                    : client.answer(new Answer(client.state().resp3).nullArray().bytes());
+            return client.answer(new Answer(client.state().resp3).nullArray().bytes());
         }
-        if (hasSeveralGroups && commands.isComplete()) {
-            parts.send(client, commands, readOnly, this::newRequest);
-            clear();
-            return true;
+        int anyGroup = group == ClientRequest.ANY_GROUP && watch != null
+                ? watch.groups().iterator().next()
+                : group;
+        boolean spans = hasSeveralGroups || hasSpanningCommand || watch != null && !watch.areWith(anyGroup, placement);
+        if (demandsFreshness
+                && (spans || group == ClientRequest.ANY_GROUP)
+                && placement.shards().size() > 1) {
+            discard();
+            return client.refuse(Errors.execAborted(FOR_WHICH_SHARD));
+        }
+        if (spans && commands.isComplete()) {
+            return executeInParts();
         }
         ClientRequest request = newRequest();
-        request.group = own == null ? group : watchedGroup;
+        request.group = anyGroup;
         request.repliesBefore = count + 1;
-        request.own = own;
-        request.watched = own != null;
-        watch = null;
+        if (watch != null) {
+            request.own = watch.take(Objects.requireNonNull(placement.shard(anyGroup)).primary());
+            request.watched = true;
+            unwatch();
+        }
         commands.command(1).word("EXEC");
         loop.dispatcher().send(client, request, commands);
-        if (own != null) {
+        if (request.watched) {
             client.waitForAll();
         }
         clear();
         return true;
     }
 
-    /** Whether earlier replies are missing, or the watching connection has yet to follow a SELECT or HELLO. */
+    private boolean executeInParts() {
+        // A command without keys belongs to no part, and may count on all before it.
+        if (maySplit && watch == null && !hasSpanningCommand && !hasCommandWithoutKeys) {
+            parts.send(client, commands, readOnly, this::newRequest);
+            clear();
+            return true;
+        }
+        if (!placement.isCluster()) {
+            discard();
+            return client.refuse(maySplit ? KeyGroups.crossSlot(placement) : KeyGroups.crossSlotInMulti(placement));
+        }
+        if (client.mustWaitForAll()) {
+            return false;
+        }
+        ClientRequest request = newRequest();
+        request.group = Math.max(group, 0);
+        client.queue().add(request);
+        client.waitForAll();
+        // Nodes do not track what is read on the parts' connections.
+        Runnable afterReply = hasReads && client.tracking().isOn() ? client.tracking()::allChanged : () -> {};
+        CrossShardTransaction started = new CrossShardTransaction(client, request, commands, watch, afterReply);
+        commands = new Encoder(loop.memory().pool());
+        watch = null;
+        clear();
+        started.start();
+        return true;
+    }
+
+    /** Whether earlier replies are missing, or a watching connection has yet to follow a SELECT or HELLO. */
     private boolean mustWaitForWatch() {
         if (client.mustWaitForAll()) {
             return true;
@@ -285,13 +333,8 @@ final class Transaction {
         return request;
     }
 
-    private boolean reachesWatchedKeys(NodeLink link) {
-        Shard shard = regrouped ? null : placement.shard(watchedGroup);
-        return shard != null && shard.primary().equals(link.node()) && link.isUsable();
-    }
-
     /** Runs WATCH. Returns false if the command must first wait for earlier replies. */
-    boolean watch(CommandWords words, int keys) {
+    boolean watch(CommandSpec spec, CommandWords words, KeyGroups groups) {
         if (open) {
             return client.refuse(Errors.WATCH_INSIDE_MULTI);
         }
@@ -299,31 +342,51 @@ final class Transaction {
             return false;
         }
         notePlacement();
-        if (keys == KeyGroups.SEVERAL || watch != null && !placement.areTogether(keys, watchedGroup) && !regrouped) {
-            return client.refuse(KeyGroups.crossSlot(loop.placement()));
+        int keys = groups.of(spec, words, client);
+        boolean spans = keys == KeyGroups.SEVERAL || watch != null && !watch.areWith(keys, placement) && !regrouped;
+        if (spans && !placement.isCluster()) {
+            return client.refuse(KeyGroups.crossSlot(placement));
         }
-        NodeLink link = watch;
-        if (link == null) {
-            Shard shard = loop.placement().shard(keys);
-            link = shard == null ? null : client.links().take(shard.primary(), client.linkKind());
-            if (link == null && shard != null && client.links().lacksMemoryFor(shard.primary())) {
-                return client.refuse("ERR " + LinkTable.NO_MEMORY);
+        Watches watches = watch == null ? new Watches() : watch;
+        watch = watches;
+        watches.countKeys(words.count() - 1);
+        if (keys == KeyGroups.SEVERAL) {
+            KeySplit split = new KeySplit(client, spec, words, groups);
+            while (split.next()) {
+                watch(watches, split.group(), split.encode(commands), split.merge());
             }
+        } else {
+            watch(watches, keys, commands.all(words), null);
         }
-        if (link == null) {
-            return client.refuse(Errors.SLOT_NOT_SERVED);
+        if (watches.groups().isEmpty()) {
+            unwatch();
         }
-        watchedKeys = watchedKeys() + words.count() - 1;
-        watch = link;
-        watchedGroup = keys;
+        if (!client.queue().isEmpty()) {
+            client.waitForAll();
+        }
+        return true;
+    }
+
+    private void watch(Watches watches, int keys, Encoder command, @Nullable Merge merge) {
         ClientRequest request = new ClientRequest(client.queue());
         request.group = keys;
-        request.own = link;
         request.keepsOwn = true;
+        request.merge = merge;
         request.written = loop.hotKeys() == null ? null : WrittenKeys.NONE;
-        loop.dispatcher().send(client, request, commands.all(words));
-        client.waitForAll();
-        return true;
+        Shard shard = placement.shard(keys);
+        request.own = shard == null ? null : watches.linkFor(client, keys, shard);
+        if (request.own != null) {
+            loop.dispatcher().send(client, request, command);
+            return;
+        }
+        command.clear();
+        watches.breakOff();
+        client.queue().add(request);
+        if (shard != null && client.links().lacksMemoryFor(shard.primary())) {
+            client.queue().conclude(request, "ERR " + LinkTable.NO_MEMORY);
+        } else {
+            client.queue().conclude(request, Errors.SLOT_NOT_SERVED.text());
+        }
     }
 
     /** Stops watching keys, for UNWATCH or because a transaction is not executed. */
@@ -347,6 +410,9 @@ final class Transaction {
         hasSeveralGroups = false;
         hasCommandWithoutKeys = false;
         writesToAllShards = false;
+        hasReads = false;
+        hasSpanningCommand = false;
+        problem = null;
         awaitsCluster = false;
         parts.clear();
         written = WrittenKeys.NONE;

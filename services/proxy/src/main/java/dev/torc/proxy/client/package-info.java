@@ -17,14 +17,14 @@
  * loop: what the clients of one event loop share, and those of all loops
  *   shared  ClientLoop ProxyState ClientSettings Budgets Pause PrimariesInfo
  *   own     UserLinks
- *   uses    connection routing pubsub tracking memcached sessions statistics
+ *   uses    connection routing transactions pubsub tracking memcached sessions statistics
  *
  * connection: reads a client's requests and sends its replies, within its limits
  *   shared  Client ClientState ClientActivity OversizedRequest ShardCheck
  *   uses    loop routing requests transactions pubsub tracking
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it
- *   shared  Dispatcher Route KeyGroups CrossSlot ReplicaReads WarmUp SearchTurns
+ *   shared  Dispatcher Route KeyGroups KeySplit CrossSlot ReplicaReads WarmUp SearchTurns
  *   own     Splitter KeyScans
  *   uses    loop connection requests transactions pubsub tracking local
  *
@@ -33,9 +33,9 @@
  *   uses    loop connection routing transactions statistics
  *
  * transactions: MULTI, EXEC and WATCH
- *   shared  Transaction
- *   own     SplitTransaction
- *   uses    loop connection routing requests
+ *   shared  Transaction TransactionParts
+ *   own     Watches CrossShardTransaction SplitTransaction
+ *   uses    loop connection routing requests tracking statistics
  *
  * pubsub: subscriptions and MONITOR, on connections of the client's own
  *   shared  Subscriptions Subscription

@@ -88,6 +88,7 @@ public final class NodeLink implements ConnectionHandler {
     private @Nullable String idReply;
 
     private @Nullable Runnable whenClosed;
+    private @Nullable String ticket;
 
     /** First of the unanswered requests, which are in the order of their replies. */
     private @Nullable Request first;
@@ -301,6 +302,15 @@ public final class NodeLink implements ConnectionHandler {
     public @Nullable String revealId() {
         reusable = false;
         return idReply;
+    }
+
+    /** Returns the ticket under which this connection may decide cross-shard transactions, or null. */
+    public @Nullable String ticket() {
+        return ticket;
+    }
+
+    public void ticket(String issued) {
+        ticket = issued;
     }
 
     /** Returns the term to which the node's next acknowledgement belongs. */

@@ -51,6 +51,7 @@ public final class Merges {
             case "mget", "json.mget" ->
                 new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 1, to));
             case "mfetch" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 2, to));
+            case "watch" -> new PartReplies(pool, parts, Merges::okIfAll);
             case "json.mset" -> new PartReplies(pool, parts, orError(true, Merges::okIfAll));
             default -> of(spec, pool, parts);
         };
