@@ -27,6 +27,7 @@ nav:
       - Connect:
           - Cluster clients: cluster-clients.md
           - The proxy: proxy.md
+          - Transactions across shards: transactions.md
           - memcached: memcached.md
           - Java: java-client.md
           - Spring and JCache: java-frameworks.md
@@ -93,3 +94,4 @@ nav:
           - format/sessions.md
           - format/ssd.md
           - format/topology.md
+          - format/transactions.md

@@ -96,7 +96,7 @@ final class ProxyOptions {
 
     @Option(
             names = "--split-multi",
-            description = "split cross-slot MULTI ... EXEC instead of refusing it; it is then atomic only per slot")
+            description = "split cross-slot MULTI ... EXEC for Redis Cluster or pools; it is then atomic only per slot")
     private boolean splitsMulti;
 
     @Option(

@@ -136,8 +136,8 @@ class ClusterProxyTest {
         assertThat(client.say("EXEC")).isEqualTo("*2 +OK :2 ");
         client.say("MULTI");
         assertThat(client.say("GET {t}a")).isEqualTo("+QUEUED ");
-        assertThat(client.say("GET b")).startsWith("-CROSSSLOT");
-        assertThat(client.say("EXEC")).startsWith("-EXECABORT");
+        assertThat(client.say("GET b")).isEqualTo("+QUEUED ");
+        assertThat(client.say("EXEC")).startsWith("-CROSSSLOT").contains("split-multi");
         assertThat(client.say("EXEC")).isEqualTo("-ERR EXEC without MULTI ");
     }
 

@@ -160,8 +160,8 @@ class PoolTest {
             assertThat(first.reply()).isEqualTo("*3 $7 message $4 news $2 it ");
             assertThat(second.reply()).isEqualTo("*4 $8 pmessage $2 n* $4 news $2 it ");
             publisher.say("MULTI");
-            assertThat(publisher.say("PUBLISH news lost")).startsWith("-ERR 'publish' inside MULTI (expected: ");
-            publisher.say("DISCARD");
+            publisher.say("PUBLISH news lost");
+            assertThat(publisher.say("EXEC")).startsWith("-EXECABORT").contains("'publish' inside MULTI (expected: ");
             assertThat(publisher.say("INVALIDATE TAG a"))
                     .startsWith("-ERR unknown command"); // only Torc has this command
             assertThat(servers)

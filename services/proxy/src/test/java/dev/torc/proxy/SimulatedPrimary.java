@@ -184,7 +184,7 @@ final class SimulatedPrimary implements AutoCloseable {
             }
         }
         if (random.nextInt(20) == 0) {
-            recovery.look(cluster.view());
+            recovery.look();
         }
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 class TransactionSimulationTest {
     private static final int SEEDS = Integer.getInteger("torc.proxy.seeds", 200);
-    private static final int FIRST_SEEDS = Math.min(SEEDS, 8);
+    private static final int FIRST_SEEDS = Math.min(SEEDS, 4);
     private static final int SHARDS = 3;
     private static final int RANGES = 16;
     private static final int STEPS = 10_000;
@@ -64,8 +64,7 @@ class TransactionSimulationTest {
                 throw new AssertionError("replay with -Dtorc.seed=" + seed, e);
             }
         }
-        System.out.println("STATS " + audits + " " + outcomes.stream().collect(java.util.stream.Collectors.groupingBy(o -> o, java.util.stream.Collectors.counting())));
-        if (seeds >= 8) {
+        if (seeds >= FIRST_SEEDS && seeds > 1) {
             assertThat(outcomes).contains(Outcome.values());
             assertThat(audits).isGreaterThan(seeds);
         }

@@ -64,6 +64,7 @@ class UnusualRequestsTest {
     void slowlogResetIsNotReset() {
         client.say("MULTI");
         client.say("SLOWLOG RESET");
-        assertThat(client.replies()).startsWith("+OK -ERR 'slowlog reset' inside MULTI");
+        client.say("EXEC");
+        assertThat(client.replies()).startsWith("+OK +QUEUED -EXECABORT").contains("'slowlog reset' inside MULTI");
     }
 }

@@ -110,6 +110,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
      * Called ten times a second.
      */
     public void look() {
+        recovery.look();
         Cluster cluster = server.cluster();
         if (cluster == null) {
             return;
@@ -121,7 +122,6 @@ public final class ShardCommands implements AllShards, AutoCloseable {
             }
         }
         copies.look(cluster);
-        recovery.look(cluster.view());
     }
 
     @Override

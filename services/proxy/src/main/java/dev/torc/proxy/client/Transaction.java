@@ -40,7 +40,7 @@ final class Transaction {
     private static final String FOR_WHICH_SHARD =
             "REGION FRESH or WAIT would ask only one shard (expected: outside of MULTI, or beside commands on keys)";
 
-    private static final String NEW_SHARD = "a shard was added since MULTI (expected: the flush outside of MULTI)";
+    private static final String NEW_SHARD = "a shard was added since MULTI (expected: commands for all shards outside of MULTI)";
 
     private final ClientLoop loop;
     private final Client client;
@@ -57,7 +57,13 @@ final class Transaction {
     private boolean writesToAllShards;
     private boolean hasReads;
 
-    /** Whether a single command needs several groups or all shards. */
+    /** Whether a command concerns all shards, and becomes a command in each part. */
+    private boolean needsAllShards;
+
+    /** Whether a command concerns all shards, but cannot be divided. */
+    private boolean needsOneShard;
+
+    /** Whether a single command needs parts even if there is only one shard. */
     private boolean hasSpanningCommand;
 
     /** The error for EXEC, because the proxy cannot run a queued command; or null. */
@@ -157,21 +163,21 @@ final class Transaction {
             client.refuse(spec.has(CommandFlag.NO_MULTI) ? Errors.NOT_INSIDE_MULTI : Errors.TRANSACTION_TOO_LARGE);
             return;
         }
-        boolean isForAllShards = canSpanShards()
-                && TransactionParts.isForAllShards(spec)
-                && (placement.shards().size() > 1 || route != Route.ALL);
+        boolean isForAllShards = canSpanShards() && TransactionParts.isForAllShards(spec);
         if (problem == null && !isForAllShards) {
             problem = problemOf(spec, route, words, keys);
         }
         boolean isKeyless = keys == ClientRequest.ANY_GROUP;
-        if (isForAllShards || keys == KeyGroups.SEVERAL) {
+        if (isForAllShards && route != Route.ALL || keys == KeyGroups.SEVERAL) {
             hasSpanningCommand = true;
         } else if (!isKeyless) {
             hasSeveralGroups |= group != ClientRequest.ANY_GROUP && !placement.areTogether(keys, group) && !regrouped;
             group = keys;
         }
         hasCommandWithoutKeys |= isKeyless;
-        writesToAllShards |= route == Route.ALL && spec.isWrite() && !isForAllShards;
+        writesToAllShards |= route == Route.ALL && spec.isWrite();
+        needsAllShards |= isForAllShards;
+        needsOneShard |= (route == Route.ALL || route == Route.SCAN) && !isForAllShards;
         if (maySplit) {
             parts.add(keys);
         }
@@ -239,13 +245,17 @@ final class Transaction {
             if (shards == ShardCheck.Result.PENDING) {
                 return false;
             }
-            boolean hasFailed = shards == ShardCheck.Result.FAILED;
-            if (hasFailed || loop.placement().shards().size() > 1) {
+            if (shards == ShardCheck.Result.FAILED) {
                 discard();
-                return client.refuse(Errors.execAborted(hasFailed ? ShardCheck.FAILURE : NEW_SHARD));
+                return client.refuse(Errors.execAborted(ShardCheck.FAILURE));
             }
         }
         notePlacement();
+        if (placement.shards().size() > 1 && (needsOneShard || needsAllShards && !canSpanShards())) {
+            discard();
+            return client.refuse(Errors.execAborted(NEW_SHARD));
+        }
+        hasSpanningCommand |= needsAllShards && placement.shards().size() > 1;
         if (regrouped && watch == null) {
             discard();
             return client.refuse(Errors.execAborted("the proxy has changed to other pools or routes"));
@@ -411,6 +421,8 @@ final class Transaction {
         hasCommandWithoutKeys = false;
         writesToAllShards = false;
         hasReads = false;
+        needsAllShards = false;
+        needsOneShard = false;
         hasSpanningCommand = false;
         problem = null;
         awaitsCluster = false;

@@ -28,18 +28,23 @@ class ProxyFrameworksTest {
     private static ThreeNodes nodes;
     private static ProxyServer proxy;
 
+    /** Has the option split-multi. */
+    private static ProxyServer splitting;
+
     @TempDir
     private Path folder;
 
     @BeforeAll
     static void start() throws IOException {
         nodes = new ThreeNodes("maxmemory-policy volatile-cache");
-        proxy = TestProxies.asking(nodes.port(0), 0, true);
+        proxy = TestProxies.asking(nodes.port(0), 0, false);
+        splitting = TestProxies.asking(nodes.port(0), 0, true);
     }
 
     @AfterAll
     static void stop() {
         proxy.close();
+        splitting.close();
         nodes.close();
     }
 
@@ -148,7 +153,7 @@ class ProxyFrameworksTest {
     @Test
     void splitTransactionRepliesInTheOrderOfItsCommands() throws IOException {
         List<RespReply> replies =
-                transaction(proxy.port(), "SET a 1", "SET b 5", "INCR a", "LPUSH b x", "INCR b", "MGET a {a}x");
+                transaction(splitting.port(), "SET a 1", "SET b 5", "INCR a", "LPUSH b x", "INCR b", "MGET a {a}x");
 
         assertThat(replies.getLast().wire())
                 .matches("\\*6\r\n\\+OK\r\n\\+OK\r\n:2\r\n-WRONGTYPE .*\r\n:6\r\n\\*2\r\n\\$1\r\n2\r\n\\$-1\r\n");
@@ -156,20 +161,17 @@ class ProxyFrameworksTest {
 
     @Test
     void transactionIsNotSplitIfItsCommandsDependOnEachOther() throws IOException {
-        assertThat(transaction(proxy.port(), "SET c 1", "SET d 1", "PUBLISH done 1")
-                        .get(3)
-                        .text())
-                .startsWith("CROSSSLOT");
-        assertThat(transaction(proxy.port(), "SET c 1", "RENAME c d").get(2).text())
-                .startsWith("CROSSSLOT");
-        try (RespConnection client = new RespConnection("127.0.0.1", proxy.port())) {
-            client.expect("WATCH", "c");
-            client.expect("MULTI");
-            client.expect("SET", "c", "1");
-            assertThat(client.call("SET", "d", "1").text()).startsWith("CROSSSLOT");
-            assertThat(client.call("EXEC").text()).startsWith("EXECABORT");
-            assertThat(client.call("EXISTS", "c", "d").text()).isEqualTo("0");
+        try (RespConnection node = new RespConnection("127.0.0.1", nodes.port(0))) {
+            node.expect("ACL", "SETUSER", "default", "-setex");
+            RespReply reply = transaction(splitting.port(), "SETEX c 100 1", "SET d 1", "PUBLISH done 1")
+                    .getLast();
+            node.expect("ACL", "SETUSER", "default", "+setex");
+
+            assertThat(reply.text()).startsWith("EXECABORT");
         }
+        assertThat(transaction(splitting.port(), "SET c 1", "RENAME c d").getLast().text())
+                .startsWith("CROSSSLOT");
+        assertThat(transaction(splitting.port(), "EXISTS c d").getLast().wire()).isEqualTo("*1\r\n:0\r\n");
     }
 
     @Test
@@ -177,20 +179,10 @@ class ProxyFrameworksTest {
         try (RespConnection node = new RespConnection("127.0.0.1", nodes.port(0))) {
             node.expect("ACL", "SETUSER", "default", "-setex");
             RespReply reply =
-                    transaction(proxy.port(), "SETEX e 100 1", "SET f 1").getLast();
+                    transaction(splitting.port(), "SETEX e 100 1", "SET f 1").getLast();
             node.expect("ACL", "SETUSER", "default", "+setex");
 
             assertThat(reply.text()).startsWith("PARTIAL 1 of 2 parts failed, the others were executed: EXECABORT");
-        }
-    }
-
-    @Test
-    void withoutTheOptionTheErrorNamesIt() throws IOException {
-        try (ProxyServer strict = nodes.proxy()) {
-            List<RespReply> replies = transaction(strict.port(), "SET g 1", "SET h 1");
-
-            assertThat(replies.get(2).text()).startsWith("CROSSSLOT").contains("split-multi");
-            assertThat(replies.getLast().text()).startsWith("EXECABORT");
         }
     }
 

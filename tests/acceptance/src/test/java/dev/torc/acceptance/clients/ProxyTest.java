@@ -167,24 +167,29 @@ class ProxyTest {
     }
 
     @Test
-    void aFlushInsideMultiIsRefusedOnceASecondShardHasSlots() throws IOException {
+    void aFlushInsideMultiReachesAShardThatHasJustGotSlots() throws IOException {
         nodes.giveAllSlotsTo(1);
         try (ProxyServer outdated = startProxy(60_000);
-                RespConnection client = new RespConnection("127.0.0.1", outdated.port())) {
+                RespConnection client = new RespConnection("127.0.0.1", outdated.port());
+                RespConnection newShard = new RespConnection("127.0.0.1", nodes.port(0))) {
             nodes.primaries(0, 1);
+            newShard.expect("SET", "b", "stale");
             client.expect("MULTI");
+            client.expect("FLUSHALL");
 
-            assertThat(client.call("FLUSHALL").text()).startsWith("ERR 'flushall' inside MULTI");
+            assertThat(client.call("EXEC").wire()).isEqualTo("*1\r\n+OK\r\n");
+            assertThat(nodes.keys(0)).isZero();
         } finally {
             nodes.primaries(0, 1);
         }
     }
 
     @Test
-    void aQueuedFlushIsAbortedIfAShardIsAddedBeforeExec() throws IOException {
+    void aQueuedFlushReachesAShardThatIsAddedBeforeExec() throws IOException {
         nodes.giveAllSlotsTo(1);
         try (ProxyServer outdated = startProxy(60_000);
-                RespConnection client = new RespConnection("127.0.0.1", outdated.port())) {
+                RespConnection client = new RespConnection("127.0.0.1", outdated.port());
+                RespConnection newShard = new RespConnection("127.0.0.1", nodes.port(0))) {
             client.expect("MULTI");
             client.expect("FLUSHALL");
             assertThat(client.expect("EXEC").items().getFirst().text()).isEqualTo("OK");
@@ -192,8 +197,10 @@ class ProxyTest {
             client.expect("MULTI");
             client.expect("FLUSHALL");
             nodes.primaries(0, 1);
+            newShard.expect("SET", "b", "stale");
 
-            assertThat(client.call("EXEC").text()).startsWith("EXECABORT").contains("a shard was added");
+            assertThat(client.call("EXEC").wire()).isEqualTo("*1\r\n+OK\r\n");
+            assertThat(nodes.keys(0)).isZero();
         } finally {
             nodes.primaries(0, 1);
         }

@@ -72,6 +72,12 @@ class SessionsTest {
         return connect(port, SessionCluster.APPLICATION_PASSWORD);
     }
 
+    @Test
+    void invalidateRunsInsideMulti() throws IOException {
+        assertThat(say(connect(port(false)), "SET tagged 1 TAGS 1 t; MULTI; INVALIDATE TAG t; EXISTS tagged; EXEC"))
+                .isEqualTo("+OK +OK +QUEUED +QUEUED *2 +OK :0");
+    }
+
     private static int port(boolean isLocal) {
         return (isLocal ? cluster.primary() : cluster.replica()).port();
     }

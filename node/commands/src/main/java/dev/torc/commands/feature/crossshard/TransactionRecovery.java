@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.crossshard;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.store.notes.OpenTransaction;
 import dev.torc.store.notes.OpenTransaction.Decision;
@@ -11,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finishes the cross-shard transactions that their proxies have abandoned. A primary asks the decider about each old
@@ -41,6 +44,9 @@ public final class TransactionRecovery {
     private Map<String, Long> firstSeenNs = Map.of();
     private long reportedNs;
 
+    /** Why the last attempt has failed, or null. */
+    private volatile @Nullable Throwable problem;
+
     public TransactionRecovery(ServerState server, Primaries primaries) {
         this.server = server;
         this.primaries = primaries;
@@ -48,20 +54,51 @@ public final class TransactionRecovery {
     }
 
     /** Starts to finish each abandoned transaction, or tries again. Called several times per second by one thread. */
-    public void look(ClusterView view) {
+    public void look() {
         long nowNs = server.nanoTime();
-        List<OpenTransaction> all =
-                view.isPrimary() ? server.keyspace().transactions().all() : List.of();
+        ClusterView view = server.cluster() instanceof Cluster cluster ? cluster.view() : null;
+        List<OpenTransaction> all = view == null || view.isPrimary()
+                ? server.keyspace().transactions().all()
+                : List.of();
         Map<String, Long> seen = all.isEmpty() ? Map.of() : new HashMap<>();
         for (OpenTransaction open : all) {
             long sinceNs = firstSeenNs.getOrDefault(open.id(), nowNs);
             seen.put(open.id(), sinceNs);
-            if (nowNs - sinceNs >= GRACE_NS && underWay.add(open.id())) {
-                var _ = recover(view, open).whenComplete((_, _) -> underWay.remove(open.id()));
+            if (nowNs - sinceNs < GRACE_NS) {
+                continue;
+            }
+            if (view == null || view.isOk() && !view.has(open.slot())) {
+                discard(open);
+            } else if (underWay.add(open.id())) {
+                var _ = recover(view, open).whenComplete((_, failure) -> {
+                    problem = failure instanceof CompletionException ? failure.getCause() : failure;
+                    underWay.remove(open.id());
+                });
             }
         }
         firstSeenNs = seen;
-        if (nowNs - reportedNs >= REPORT_NS && committed.get() + aborted.get() > 0) {
+        if (nowNs - reportedNs >= REPORT_NS) {
+            report(all.size(), nowNs);
+        }
+    }
+
+    /** Drops a record that has come with the files of another shard, or from a cluster to a standalone server. */
+    private void discard(OpenTransaction open) {
+        server.keyspace().runAllLocked(() -> {
+            if (server.keyspace().mayDelete()) {
+                Reservations.of(server).end(open);
+                server.log().warn("Dropped the cross-shard transaction {}, whose shard this data has left", open.id());
+            }
+        });
+    }
+
+    private void report(int open, long nowNs) {
+        if (open > 0 && problem instanceof Throwable why) {
+            reportedNs = nowNs;
+            problem = null;
+            server.log().warn("{} cross-shard transactions wait for another shard: {}", open, why.getMessage());
+        }
+        if (committed.get() + aborted.get() > 0) {
             reportedNs = nowNs;
             server.log()
                     .info(
