@@ -67,7 +67,7 @@ public final class TransactionRecovery {
             if (nowNs - sinceNs < GRACE_NS) {
                 continue;
             }
-            if (view == null || view.isOk() && !view.has(open.slot())) {
+            if (view == null || view.isOk() && !view.hasFrozen() && !view.has(open.slot())) {
                 discard(open);
             } else if (underWay.add(open.id())) {
                 var _ = recover(view, open).whenComplete((_, failure) -> {
