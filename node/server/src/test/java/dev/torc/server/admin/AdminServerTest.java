@@ -87,6 +87,17 @@ class AdminServerTest {
     }
 
     @Test
+    void aNameWithADigitHasALabelButATokenDoesNot() throws Exception {
+        try (TestClient client = server.connect()) {
+            client.ask("MSET oauth2client:alice x 7hG2kLm0Pq:cart x");
+        }
+
+        assertThat(get("/metrics").body())
+                .contains("torc_prefix_keys{db=\"db0\",prefix=\"oauth2client:*\"} 1\n")
+                .doesNotContain("alice", "7hG2kLm0Pq");
+    }
+
+    @Test
     void metricsAreStrictPrometheusTextUnderRedisExportersNames() throws Exception {
         HttpResponse<String> response = get("/metrics");
         assertThat(response.statusCode()).isEqualTo(200);

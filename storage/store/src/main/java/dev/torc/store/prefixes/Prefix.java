@@ -3,8 +3,6 @@ package dev.torc.store.prefixes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,9 +15,6 @@ public record Prefix(int db, String text, boolean isSerialized) {
     /** The text of the prefix that includes all others. Its row is a database's remainder. */
     public static final String REMAINDER = "*";
 
-    private static final Pattern FIRST_WORD =
-            Pattern.compile("(:\\d\\d?:)?([:_./{}-]*\\p{L}{1,20}(\\d{0,2}[:_./{}-]+|\\*?$))?");
-
     public Prefix(int db, String text) {
         this(db, text, false);
     }
@@ -28,8 +23,7 @@ public record Prefix(int db, String text, boolean isSerialized) {
      * Returns a prefix or key name up to its first word, such as {@code cart:*}. Any later word may identify a user.
      */
     public static String firstWord(String name) {
-        Matcher word = FIRST_WORD.matcher(name);
-        return !word.lookingAt() || word.end() == name.length() ? name : word.group() + "*";
+        return FirstWord.of(name);
     }
 
     public boolean isRemainder() {
