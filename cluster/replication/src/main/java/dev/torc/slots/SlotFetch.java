@@ -345,8 +345,8 @@ final class SlotFetch implements Runnable {
     }
 
     private void makeRoom(long bytes) throws IOException {
-        keyspace.compressIfFull(bytes);
-        if (keyspace.compressionFor(sourceCompression != 0) instanceof Compression compression) {
+        keyspace.compressionStarter().startIfFull(bytes);
+        if (keyspace.compressionStarter().prepareIf(sourceCompression != 0) instanceof Compression compression) {
             compression.expectImport(sourceCompression, bytes);
         }
         while (keyspace.compression() instanceof Compression compression

@@ -37,8 +37,9 @@ class CompressedMoveTest {
             shards.move(SlotSet.ALL, 1);
 
             Keyspace arrived = shards.server(1).state().keyspace();
-            awaitTrue(() -> !arrived.useCompression().hasBacklog());
-            assertThat(arrived.useCompression().stats().plainBytes()).isGreaterThan(3L * MEMORY_BYTES);
+            awaitTrue(() -> !arrived.compressionStarter().prepare().hasBacklog());
+            assertThat(arrived.compressionStarter().prepare().stats().plainBytes())
+                    .isGreaterThan(3L * MEMORY_BYTES);
             assertThat(arrived.memory().usedBytesNow()).isLessThan(MEMORY_BYTES);
             for (int i = 0; i < KEYS; i++) {
                 assertThat(target.ask(i % 2 == 0 ? "get key:" + i : "hget key:" + i + " data"))

@@ -52,7 +52,7 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
 
     /** Applies the setting now, and after each CONFIG SET. */
     void followSetting() throws IOException {
-        server.keyspace().compressionHost(this);
+        server.keyspace().compressionStarter().host(this);
         if (apply() instanceof String problem) {
             throw new IOException(problem);
         }
@@ -63,7 +63,7 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
         Compression.Mode mode = Compression.Mode.valueOf(
                 server.settings().memory.compression.choice().toUpperCase(Locale.ROOT));
         try {
-            server.keyspace().compressionMode(mode);
+            server.keyspace().compressionStarter().mode(mode);
             return null;
         } catch (LinkageError e) {
             server.log().warn("Cannot load zstd: {}", e.toString());

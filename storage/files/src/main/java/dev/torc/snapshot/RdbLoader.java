@@ -137,7 +137,7 @@ final class RdbLoader {
                     aux.put(name, shown(reader.value()));
                 }
                 if (name.equals(SnapshotCompression.FACT)) {
-                    load.keyspace().useCompression();
+                    load.keyspace().compressionStarter().prepare();
                 }
             }
             case FUNCTION -> functions.add(text(reader.value()));

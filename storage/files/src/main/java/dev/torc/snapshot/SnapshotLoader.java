@@ -124,13 +124,13 @@ public final class SnapshotLoader {
 
     private void loadEntries(EntryFileReader reader, long fileBytes, Replay.Applier applier) throws IOException {
         if (reader.facts().containsKey(SnapshotCompression.FACT)) {
-            keyspace.useCompression();
+            keyspace.compressionStarter().prepare();
         }
         if (!reader.hasCompressedValues()) {
             new EntryFileLoader(keyspace, applier, afterEntry).load(reader, fileBytes, executor, workers, nowMs);
             return;
         }
-        Compression compression = keyspace.useCompression();
+        Compression compression = keyspace.compressionStarter().prepare();
         try (FileDictionaries dictionaries = new FileDictionaries(compression.dictionaries())) {
             reader.readDictionaries(dictionaries);
             compression.dictionariesLoaded();

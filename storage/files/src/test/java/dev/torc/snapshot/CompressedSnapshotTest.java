@@ -36,7 +36,7 @@ class CompressedSnapshotTest {
     @AutoClose
     private final Data copy = new Data(2);
 
-    private final Compression compression = data.keyspace.useCompression();
+    private final Compression compression = data.keyspace.compressionStarter().prepare();
 
     @BeforeEach
     void fill() {
@@ -61,11 +61,15 @@ class CompressedSnapshotTest {
 
     @Test
     void aBaseSnapshotRestoresCompressedStringsAsTheyAre() throws IOException {
-        copy.keyspace.useCompression().dictionaries().add(new byte[100]); // takes the ID that the file uses
+        copy.keyspace
+                .compressionStarter()
+                .prepare()
+                .dictionaries()
+                .add(new byte[100]); // takes the ID that the file uses
         byte[] file = data.save(Data.ENTRIES);
         loadAsBase(copy, file);
         assertThat(copy.entries()).isEqualTo(data.entries());
-        assertThat(copy.keyspace.useCompression().stats().storedBytes())
+        assertThat(copy.keyspace.compressionStarter().prepare().stats().storedBytes())
                 .isEqualTo(compression.stats().storedBytes());
         copy.keyspace.check();
     }
@@ -124,7 +128,7 @@ class CompressedSnapshotTest {
             assertThatThrownBy(() -> loadAsBase(copy, damaged))
                     .as("byte %d", at)
                     .isInstanceOf(RdbFormatException.class);
-            copy.keyspace.useCompression().dictionaries().freeUnused();
+            copy.keyspace.compressionStarter().prepare().dictionaries().freeUnused();
         }
     }
 
@@ -204,7 +208,7 @@ class CompressedSnapshotTest {
         addValuesOfVersion3();
         loadAsBase(copy, Files.readAllBytes(Path.of("src/test/resources/dev/torc/snapshot/entries-3.golden")));
 
-        assertThat(copy.keyspace.useCompression().stats().keys()).isEqualTo(KEYS + 5);
+        assertThat(copy.keyspace.compressionStarter().prepare().stats().keys()).isEqualTo(KEYS + 5);
         copy.keyspace.check();
         assertThat(copy.entries()).isEqualTo(data.entries());
     }

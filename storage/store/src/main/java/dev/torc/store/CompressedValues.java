@@ -5,6 +5,7 @@ import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.Scratch;
 import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionary;
+import dev.torc.store.compression.RunningCommand;
 import dev.torc.store.compression.StoredForm;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
@@ -45,9 +46,17 @@ final class CompressedValues {
         return queue != null;
     }
 
+    /** Counts a lookup of a plain value. A compressed one counts only if it is {@linkplain #usedBy needed}. */
     void used(long hash, long record) {
-        if (queue != null) {
+        if (queue != null && !Record.isCompressed(record)) {
             queue.used(hash, record);
+        }
+    }
+
+    /** Counts a command's use of a compressed record, which is costly if it changes the value or reads a part. */
+    void usedBy(RunningCommand command, long hash, long record, boolean isCostly) {
+        if (queue != null) {
+            queue.usedBy(command, hash, record, isCostly);
         }
     }
 
@@ -58,9 +67,9 @@ final class CompressedValues {
         }
     }
 
-    /** Takes a record that a write is about to edit or replace, or 0. Call it once per write. */
+    /** Takes a record that a write is about to edit or replace, or 0. */
     void changing(long hash, long record) {
-        if (queue != null && record != 0 && Record.isCompressed(record)) {
+        if (record != 0 && Record.isCompressed(record) && queue != null) {
             queue.usedAtCost(hash, Record.stringLength(record));
         }
     }
@@ -139,17 +148,16 @@ final class CompressedValues {
      *
      * @param mayReplace false if the caller still holds the record from an earlier lookup
      */
-    long forReading(int db, Key key, long record, boolean isInPart, boolean mayReplace) {
+    long forReading(int db, Key key, long record, boolean mayReplace) {
         reads++;
-        if (isInPart && queue != null) {
-            queue.usedAtCost(key.hash(), Record.stringLength(record));
-        }
         return mayReplace ? promote(db, key, record) : record;
     }
 
     /** Counts a search result as a use of its value, which becomes plain once it is hot. */
     void foundBySearch(int db, Key key, long record) {
-        used(key.hash(), record);
+        if (queue != null) {
+            queue.used(key.hash(), record);
+        }
         if (Record.isCompressed(record)) {
             promote(db, key, record);
         }

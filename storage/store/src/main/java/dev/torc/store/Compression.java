@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transparent compression of cold strings, hashes and JSON documents. A keyspace has no such object until compression
- * is first used.
+ * Transparent compression of cold strings, hashes and JSON documents. A keyspace has no such object until its
+ * {@link CompressionStarter} needs one.
  *
  * <h2>The usual path</h2>
  *
@@ -162,12 +162,12 @@ public final class Compression {
     private long ticks;
     private volatile long evictedKeys;
 
-    Compression(Keyspace keyspace, Host host, boolean isAutomatic) {
+    Compression(Keyspace keyspace, Host host, CompressionNote note, boolean isAutomatic) {
         this.mode = isAutomatic ? Mode.AUTO : Mode.NO;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
         this.host = host;
-        this.note = keyspace.compressionNote();
+        this.note = note;
         dictionaries = new Dictionaries(memory::chargeDictionaries);
         dictionaries.give(dictionaries.take()); // fails now if zstd cannot be loaded
         upkeep = new DictionaryUpkeep(this, host);
@@ -637,7 +637,8 @@ public final class Compression {
 
     /** Whether data beyond the limit should be left to compression. A command still evicts as much as it adds. */
     boolean willRemoveExcess() {
-        return memory.usedBytes() <= toleratedBytes && hasBacklog() || holdsRoom();
+        return (memory.usedBytes() <= toleratedBytes && hasBacklog() || holdsRoom())
+                && memory.mayFitCompressed(memory.maxmemory());
     }
 
     private long headroom() {

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.compression.HotValues;
+import dev.torc.store.compression.RunningCommand;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,14 @@ final class CompressionQueue {
                 && hot.samples()
                 && (isCompressed || isPlainCandidate(record))) {
             hot.count(hash, partition.compressed().compressibleLength(record), false);
+        }
+    }
+
+    /** Counts a command's use of a compressed value. Whatever else the command does to that value adds nothing. */
+    void usedBy(RunningCommand command, long hash, long record, boolean isCostly) {
+        if (isCostly || hot.samples()) {
+            hot.announce(command);
+            hot.count(hash, Record.stringLength(record), isCostly);
         }
     }
 

@@ -42,9 +42,6 @@ public final class Keyspace {
     @SuppressWarnings("UnusedVariable")
     private static final List<Class<?>> LOADED = List.of(SecondaryIndexes.class, SsdTier.class, Compression.class);
 
-    /** A lower {@code maxmemory} has no room for a dictionary and data, and is set in order to evict everything. */
-    private static final long MIN_COMPRESSED_LIMIT = 128 << 10;
-
     private final int databases;
     private final int partitionBits;
     private final PageHeap pages;
@@ -74,10 +71,7 @@ public final class Keyspace {
     private volatile boolean reportsDeadKeys;
     private volatile @Nullable SsdTier ssd;
     private volatile @Nullable Compression compression;
-    private final CompressionNote compressionNote = new CompressionNote(this);
-    private volatile boolean lacksZstd;
-    private volatile boolean compressesWhenFull;
-    private Compression.Host compressionHost = Compression.Host.NONE;
+    private final CompressionStarter compressionStarter = new CompressionStarter(this);
     private volatile @Nullable SlotSet keptSlots;
     private WholeDatabases whole = WholeDatabases.NONE;
 
@@ -232,10 +226,7 @@ public final class Keyspace {
      * take. May wait, so no lock may be held.
      */
     public void moveSurplus() {
-        compressIfFull(0);
-        if (compressionFor(compressionNote.isPresent()) instanceof Compression used) {
-            used.makeRoomForLoad();
-        }
+        compressionStarter.makeRoomForLoad();
         SsdTier tier = ssd;
         if (tier != null) {
             tier.moveSurplus();
@@ -248,87 +239,22 @@ public final class Keyspace {
         onFeatureSwitch.run();
     }
 
-    /** Returns null until {@link #useCompression} is called. */
+    /** Returns null until the {@link #compressionStarter} has needed it. */
     public @Nullable Compression compression() {
         return compression;
     }
 
-    /**
-     * Prepares for compressed values, without turning compression on.
-     *
-     * @throws LinkageError if zstd cannot be loaded
-     */
-    public synchronized Compression useCompression() {
-        Compression used = compression;
-        if (used == null) {
-            used = new Compression(this, compressionHost, compressesWhenFull);
-            compression = used;
-            onFeatureSwitch.run();
-            compressionHost.start(used);
-        }
-        return used;
+    void compression(Compression to) {
+        compression = to;
+        featureSwitched();
     }
 
-    /**
-     * Applies the setting. AUTO creates no {@link #compression()} while there is room.
-     *
-     * @throws LinkageError if the mode needs zstd now, and that cannot be loaded
-     */
-    public void compressionMode(Compression.Mode mode) {
-        compressesWhenFull = mode == Compression.Mode.AUTO;
+    public CompressionStarter compressionStarter() {
+        return compressionStarter;
+    }
+
+    void featureSwitched() {
         onFeatureSwitch.run();
-        compressionFor(compressesWhenFull && !memory.hasPlentyOfRoom(0));
-        if (compression != null || mode == Compression.Mode.YES || mode == Compression.Mode.FORCED) {
-            useCompression().mode(mode);
-        }
-    }
-
-    /** Lets compression, rather than eviction, deal with a lower limit. */
-    void limitWillBe(long maxmemory) {
-        boolean isShort = maxmemory >= MIN_COMPRESSED_LIMIT && memory.usedBytes() > maxmemory;
-        if (prepareCompression(compressesWhenFull && isShort) instanceof Compression used) {
-            used.tolerateExcess();
-            if (isShort) {
-                used.start();
-            }
-        }
-    }
-
-    /** Whether values are compressed, or {@link #compressIfFull} may begin that. */
-    public boolean mayCompress() {
-        return compressesWhenFull || compression != null;
-    }
-
-    /** Starts automatic compression if so many more bytes would nearly fill the memory. No lock may be held. */
-    public void compressIfFull(long bytes) {
-        if (!memory.hasPlentyOfRoom(bytes) && compressionFor(compressesWhenFull) instanceof Compression used) {
-            used.start();
-        }
-    }
-
-    /** Returns {@link #compression()}, after preparing it if it is needed and zstd can be loaded. */
-    public @Nullable Compression compressionFor(boolean isNeeded) {
-        return prepareCompression(isNeeded && memory.maxmemory() != 0);
-    }
-
-    private @Nullable Compression prepareCompression(boolean isNeeded) {
-        if (isNeeded && compression == null && !lacksZstd) {
-            try {
-                useCompression();
-            } catch (LinkageError e) {
-                lacksZstd = true;
-                compressionHost.cannotLoad(e);
-            }
-        }
-        return compression;
-    }
-
-    CompressionNote compressionNote() {
-        return compressionNote;
-    }
-
-    public synchronized void compressionHost(Compression.Host host) {
-        compressionHost = host;
     }
 
     /** Returns whether changes are being recorded. */
@@ -526,7 +452,7 @@ public final class Keyspace {
             return false;
         }
         if (text.equals(Notes.COMPRESSION)) {
-            compressionNote.changed(number);
+            compressionStarter.note().changed(number);
         } else if (isNewPattern) {
             byte[] pattern = text.substring(Notes.MATCH.length()).getBytes(StandardCharsets.ISO_8859_1);
             for (Partition partition : partitions) {
@@ -763,8 +689,8 @@ public final class Keyspace {
         int bit = 1 << why.ordinal();
         if ((why == Hold.REPLICA || why == Hold.LOADING) && isHeld(why)) {
             invalidations.mayBeBehind();
-            if (!on && compressionFor(compressionNote.isPresent()) instanceof Compression used) {
-                used.loadEnded();
+            if (!on) {
+                compressionStarter.loadEnded();
             }
         }
         holds = on ? holds | bit : holds & ~bit;

@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.Heap;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may ask; what evicts or changes a setting locks partitions as it goes.
  */
 public final class KeyspaceMemory {
+    /** What a writer that cannot know its growth in advance, such as a script, passes to {@link #makeRoom}. */
+    public static final long UNKNOWN_BYTES = 1;
+
     private static final long PUBLISH_STEP_MAX = 256 << 10;
 
     /** A step that holds three rows of small victims. */
@@ -162,7 +166,7 @@ public final class KeyspaceMemory {
                 + keyspace.sum(partition -> partition.memory().heldBytes());
     }
 
-    /** Sum over the partitions of one of {@link dev.torc.memory.Heap}'s kinds, in bytes. */
+    /** Sum over the partitions of one of {@link Heap}'s kinds, in bytes. */
     public long usedBytes(int kind) {
         return keyspace.sum(partition -> partition.memory().usedBytes(kind));
     }
@@ -258,6 +262,11 @@ public final class KeyspaceMemory {
         return maxmemory - used.get() + sizes.total();
     }
 
+    /** Whether a limit leaves any room for values, beside the index and the heaps, which compression cannot shrink. */
+    boolean mayFitCompressed(long limit) {
+        return usedByHeaps.get() + usedBytes(Heap.INDEX) < limit;
+    }
+
     /** Whether eviction is likely to make up for optional growth. */
     boolean canEvict() {
         return keyspace.mayDelete() && evictionPolicy.evicts() && !isExhausted;
@@ -271,7 +280,8 @@ public final class KeyspaceMemory {
         }
         return Optional.of("The data takes " + used.get() + " bytes, but maxmemory is " + maxmemory
                 + ". As a primary, this server will " + (evictionPolicy.evicts() ? "evict keys" : "refuse writes")
-                + ". Raise maxmemory" + (keyspace.mayCompress() ? "" : ", or set 'compression auto'"));
+                + ". Raise maxmemory"
+                + (keyspace.compressionStarter().mayCompress() ? "" : ", or set 'compression auto'"));
     }
 
     // ---- settings
@@ -282,7 +292,7 @@ public final class KeyspaceMemory {
 
     /** Changes the limit, 0 for none. What is over it goes with the next calls of {@link #makeRoom}. */
     public void maxmemory(long bytes) {
-        keyspace.limitWillBe(bytes);
+        keyspace.compressionStarter().limitWillBe(bytes);
         publishStep = bytes == 0
                 ? PUBLISH_STEP_MAX
                 : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * (partitions.length + 1)));
@@ -426,7 +436,10 @@ public final class KeyspaceMemory {
     /**
      * Evicts until there is room for this many more bytes, or nothing more can be evicted; locks as it goes, so no lock
      * may be held. What was over the limit before is not all this call's: of that it evicts a bounded number of entries
-     * and leaves the rest to {@link #evictSome}.
+     * and leaves the rest to {@link #evictSome}, or to compression.
+     *
+     * <p>Above the limit, a caller gets only the room that its own evictions have freed, because compression may not
+     * remove the excess after all. Zero bytes therefore entitle it to store nothing; see {@link #UNKNOWN_BYTES}.
      *
      * @return whether there is room, or will be soon: false is out of memory
      */

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.Partition.Access;
+import dev.torc.store.compression.RunningCommand;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -34,9 +35,10 @@ public final class ValueLookup {
     private final PackedValue second;
     private final View hashBytes = new View();
     private final Collection hash;
+    private final RunningCommand command = new RunningCommand();
     private boolean readsPart;
     private boolean readsWhole;
-    private boolean hasExcess;
+    private boolean hasFoundCompressed;
 
     /** The keys that the command may decompress, and cannot leave to the background compressor. */
     private final List<Modified> excess = new ArrayList<>();
@@ -65,19 +67,23 @@ public final class ValueLookup {
      * the compressor cannot help, because it is off or a transaction or script keeps it out.
      */
     public void endCommand() {
-        if (hasExcess) {
+        if (hasFoundCompressed) {
             compressExcess();
         }
     }
 
     private void compressExcess() {
-        excess.forEach(key -> keyspace.partitionOf(key.hash).compressed().compressNow(key.db, key.hash));
+        for (int i = 0; i < excess.size(); i++) {
+            Modified key = excess.get(i);
+            keyspace.partitionOf(key.hash).compressed().compressNow(key.db, key.hash);
+        }
         abortCommand();
     }
 
     /** Replaces {@link #endCommand} for a command that has failed, and may have lost its locks. */
     public void abortCommand() {
-        hasExcess = false;
+        hasFoundCompressed = false;
+        command.end();
         excess.clear();
     }
 
@@ -123,11 +129,11 @@ public final class ValueLookup {
             return fetch(db, key, record, access);
         }
         CompressedValues values = partition.compressed();
-        values.changing(key.hash(), record);
+        hasFoundCompressed = true;
+        values.usedBy(command, key.hash(), record, true);
         if (values.isActive()
                 ? keyspace.memory().isShortOf(-Compression.MAX_INFLATED_EXCESS_BYTES)
                 : !keyspace.memory().hasPlentyOfRoom(Record.stringLength(record))) {
-            hasExcess = true;
             excess.add(new Modified(db, key.hash()));
         }
         return type == Record.JSON || mayUseDraft && values.takesDraft(db, key, record)
@@ -138,7 +144,12 @@ public final class ValueLookup {
     private long viewCompressed(int db, Key key, long record, Access access) {
         long bit = 1L << key.hash();
         boolean isInPart = readsPart && !readsWhole && access != Access.LOOK && access != Access.OBSERVE;
-        long view = keyspace.partitionOf(key).compressed().forReading(db, key, record, isInPart, (viewed & bit) == 0);
+        CompressedValues values = keyspace.partitionOf(key).compressed();
+        hasFoundCompressed = true;
+        if (isInPart || access == Access.READ || access == Access.WRITE) {
+            values.usedBy(command, key.hash(), record, isInPart);
+        }
+        long view = values.forReading(db, key, record, (viewed & bit) == 0);
         viewed |= view == record ? bit : 0;
         return view;
     }

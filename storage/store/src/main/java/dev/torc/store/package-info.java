@@ -68,7 +68,7 @@
  *   uses    records index keyspace editors maxmemory compression
  *
  * compression: compresses cold values in the background
- *   shared  Compression CompressedValues CompressionNote HashDraft
+ *   shared  Compression CompressionStarter CompressedValues CompressionNote HashDraft
  *   own     CompressionQueue CompressionStep DictionaryTraining DictionaryUpkeep IndexCursor
  *   uses    records index keyspace editors maxmemory cuts changes
  *

@@ -3,6 +3,7 @@ package dev.torc.store;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.memory.Heap;
 import dev.torc.peers.CachedRecords;
 import dev.torc.store.compression.Dictionaries;
 import dev.torc.store.compression.Dictionary;
@@ -35,7 +36,7 @@ class AutomaticCompressionTest {
 
     @BeforeEach
     void start() {
-        keyspace.compressionHost(new Compression.Host() {
+        keyspace.compressionStarter().host(new Compression.Host() {
             @Override
             public boolean keepsUp() {
                 return keepsUp;
@@ -48,7 +49,7 @@ class AutomaticCompressionTest {
         });
         memory.evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW);
         memory.maxmemory(LIMIT);
-        keyspace.compressionMode(Compression.Mode.AUTO);
+        keyspace.compressionStarter().mode(Compression.Mode.AUTO);
     }
 
     @AfterEach
@@ -79,7 +80,7 @@ class AutomaticCompressionTest {
         int number = 0;
         for (int left = totalBytes; left > 0; number++) {
             byte[] value = values.apply(number);
-            keyspace.compressIfFull(value.length);
+            keyspace.compressionStarter().startIfFull(value.length);
             while (keyspace.compression() instanceof Compression used && used.delaysWrite(value.length)) {
                 waits++;
                 used.work(random::nextLong);
@@ -144,6 +145,35 @@ class AutomaticCompressionTest {
         assertThat(memory.isShortOf(0)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, false", "1, true", "150000, false", "150000, true"})
+    void aLimitThatCompressionCannotReachEvictsImmediately(long limit, boolean isCompressing) {
+        memory.maxmemory(8 * LIMIT);
+        keyspace.compressionStarter().mode(isCompressing ? Compression.Mode.YES : Compression.Mode.AUTO);
+        write(LIMIT, _ -> new byte[100]);
+        assertThat(memory.usedBytes(Heap.INDEX)).isGreaterThan(limit);
+        long keys = keyspace.size();
+
+        memory.maxmemory(limit);
+        memory.evictSome(100, NOW, random::nextLong);
+
+        assertThat(keyspace.size()).isEqualTo(keys - 100);
+        assertThat(keyspace.compression() != null).isEqualTo(isCompressing);
+    }
+
+    @Test
+    void aTinyLimitCompressesIfTheDataCanFit() {
+        int keys = write(LIMIT / 2, _ -> new byte[50_000]);
+
+        memory.maxmemory(120_000);
+        do {
+            memory.evictSome(100, NOW, random::nextLong);
+        } while (keyspace.compression() instanceof Compression used && used.work(random::nextLong));
+
+        assertThat(keyspace.size()).isEqualTo(keys);
+        assertThat(memory.isShortOf(0)).isFalse();
+    }
+
     @Test
     void compressionStopsWhenThePlainDataFitsAgain() {
         write(LIMIT, AutomaticCompressionTest::json);
@@ -184,7 +214,7 @@ class AutomaticCompressionTest {
         for (int i = 0; i < keys; i += 2) {
             store.locked(key(i), (partition, key) -> partition.delete(0, key));
         }
-        keyspace.compressionMode(mode);
+        keyspace.compressionStarter().mode(mode);
 
         wallMs += TimeUnit.DAYS.toMillis(4);
         runFor(3);

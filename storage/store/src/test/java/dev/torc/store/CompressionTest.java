@@ -29,7 +29,7 @@ class CompressionTest {
     private final StoreFixture store = new StoreFixture(1);
 
     private final Keyspace keyspace = store.keyspace;
-    private final Compression compression = keyspace.useCompression();
+    private final Compression compression = keyspace.compressionStarter().prepare();
     private final SplittableRandom random = new SplittableRandom(1);
     private long ssdNowMs = NOW;
 
@@ -72,9 +72,10 @@ class CompressionTest {
     /** Reads a key as GET does, and returns whether it is compressed afterwards. */
     private boolean read(int number) {
         return store.locked(key(number), (partition, key) -> {
-            long record = partition.find(0, key, NOW, Partition.Access.READ);
-            return Record.isCompressed(record)
-                    && Record.isCompressed(partition.compressed().forReading(0, key, record, false, true));
+            ValueLookup values = new ValueLookup(keyspace, () -> false);
+            long view = values.view(0, key, NOW, Partition.Access.READ);
+            values.endCommand();
+            return Record.isCompressed(view);
         });
     }
 

@@ -86,10 +86,10 @@ final class KeyspaceModel implements AutoCloseable {
     long compress() {
         for (StoreFixture each : List.of(store, copy)) {
             if (each.keyspace.compression() == null) {
-                each.keyspace.useCompression().mode(Compression.Mode.FORCED);
+                each.keyspace.compressionStarter().prepare().mode(Compression.Mode.FORCED);
             }
         }
-        Compression compression = store.keyspace.useCompression();
+        Compression compression = store.keyspace.compressionStarter().prepare();
         while (compression.work(random::nextLong)) {
             compression.dictionaries().freeUnused();
         }

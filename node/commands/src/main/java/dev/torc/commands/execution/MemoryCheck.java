@@ -21,12 +21,15 @@ final class MemoryCheck implements AdmissionCheck {
     /** With this much free memory, all event loops can finish a batch of small writes without further checks. */
     static final long AMPLE_BYTES = 32 << 20;
 
+    private static final long NOT_ESTIMATED = -1;
+
     private final ServerState server;
     private final KeyspaceMemory memory;
     private final LatencyMonitor latencies;
     private final Demand demand;
     private final ServerChecks state;
 
+    private long demandedBytes = NOT_ESTIMATED;
     private boolean hasTried;
     private boolean isFull;
     private long reservedBytes;
@@ -41,7 +44,7 @@ final class MemoryCheck implements AdmissionCheck {
 
     @Override
     public Verdict check(Call call, long hash, Context context) {
-        while (!makeRoom(call, hash) && demand.memoryBytes() > 0) {
+        while (!makeRoom(call, hash) && demandedBytes() > 0) {
             if (!memory.isFlushPending()) {
                 return state.refuseUnlessFailingOver(call, context, Errors.OUT_OF_MEMORY.text());
             }
@@ -51,14 +54,33 @@ final class MemoryCheck implements AdmissionCheck {
                 return Verdict.WAIT;
             }
         }
-        return call.spec().isWrite() && memory.isShortOf(AMPLE_BYTES) ? Verdict.RUN : Verdict.RUN_REPEATS;
+        return run(call.spec());
+    }
+
+    /** Returns the verdict for a command that may run. It covers repeats if they cannot fill the memory. */
+    Verdict run(CommandSpec spec) {
+        return spec.isWrite() && memory.isShortOf(AMPLE_BYTES) ? Verdict.RUN : Verdict.RUN_REPEATS;
+    }
+
+    /** Returns {@link Demand#memoryBytes}, which is estimated only once per admission. */
+    long demandedBytes() {
+        if (demandedBytes == NOT_ESTIMATED) {
+            demandedBytes = demand.memoryBytes();
+        }
+        return demandedBytes;
+    }
+
+    /** Whether the command may add data. A script without flags may, although it demands no memory. */
+    boolean mayGrow(Call call) {
+        return demandedBytes() > 0
+                || (demand.isTransaction() || server.commands().isScript(call.spec())) && demand.writes();
     }
 
     /** Returns whether the command fits. Only the first call for a command evicts. */
     boolean makeRoom(Call call, long hash) {
         if (!hasTried && memory.maxmemory() != 0) {
+            long bytes = mayGrow(call) ? Math.max(demandedBytes(), KeyspaceMemory.UNKNOWN_BYTES) : 0;
             hasTried = true;
-            long bytes = demand.memoryBytes();
             isFull = !memory.hasRoomAtHand(bytes)
                     && (bytes > 0 || !leavesEvictionToWriters(call.spec()))
                     && !evict(bytes, demand.firstPartition(hash), call.nowMs());
@@ -78,6 +100,10 @@ final class MemoryCheck implements AdmissionCheck {
 
     /** Releases what was reserved for a command. Must follow each admission, whatever its verdict. */
     void release() {
+        if (demandedBytes == NOT_ESTIMATED) {
+            return; // the fast path has skipped this check
+        }
+        demandedBytes = NOT_ESTIMATED;
         hasTried = false;
         isFull = false;
         if (reservedBytes != 0) {

@@ -10,6 +10,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.store.Compression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -96,6 +97,18 @@ class AdmissionTest {
         batch("incr a");
 
         assertThat(asked).containsExactly("COMMAND incr", "COMMAND set", "COMMAND incr", "COMMAND incr");
+    }
+
+    @Test
+    void automaticCompressionAddsNoCheckToTheRepeatsOfAWriteThatFits() {
+        commands.keyspace().memory().maxmemory(MemoryCheck.AMPLE_BYTES + (2 << 20));
+        batch("set a 1");
+        long without = Admission.of(commands.call()).checksOfRepeats();
+
+        commands.keyspace().compressionStarter().mode(Compression.Mode.AUTO);
+        batch("set a 1");
+
+        assertThat(Admission.of(commands.call()).checksOfRepeats()).isEqualTo(without);
     }
 
     @Test

@@ -38,7 +38,8 @@ class CompressedReadsTest {
     private final CommandFixture plain = new CommandFixture();
 
     private final KeyspaceMemory memory = cache.keyspace().memory();
-    private final Compression compression = cache.keyspace().useCompression();
+    private final Compression compression =
+            cache.keyspace().compressionStarter().prepare();
 
     @BeforeEach
     void turnOn() {
@@ -139,7 +140,9 @@ class CompressedReadsTest {
     void aViewSurvivesItsValueBecomingHotWithinTheCommand(String operation) {
         storeStrings();
 
-        runOnBoth(("bitop " + operation + " result s2" + " s1".repeat(READS) + " s3").split(" "));
+        for (int i = 0; i < 4; i++) { // each is a sampled use, and the last makes the value hot
+            runOnBoth(("bitop " + operation + " result s2" + " s1".repeat(READS) + " s3").split(" "));
+        }
 
         runOnBoth("get", "result");
         assertThat(compression.stats().keys()).isEqualTo(4);
@@ -365,17 +368,78 @@ class CompressedReadsTest {
         assertThat(cache.run("set", "new", value)).contains("OK");
     }
 
-    @Test
-    void aScriptWaitsForCompressionAndThenGetsOom() {
-        storeHashesAndDocument();
-        memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
-        cache.run("set", "new", "n".repeat(1_000));
-        memory.maxmemory(1);
-        String script = "return redis.call('set', 'done', 1)";
+    /** Leaves more state than fits even after compression, most of which still awaits it. */
+    private void exceedTheLimitWithState(EvictionPolicy policy) {
+        memory.evictionPolicy(policy, 5, 10, 1, cache.nowMs());
+        cache.run("rpush", "queue", "q".repeat(2 << 20));
+        for (int i = 0; i < 100; i++) {
+            cache.run("hset", "h:" + i, "data", "milk".repeat(1_000));
+        }
+        memory.maxmemory(1 << 20);
+    }
 
-        assertThat(cache.run(cache.newClient(), "eval", script, "0")).isEmpty();
+    @ParameterizedTest
+    @CsvSource({"NOEVICTION, false", "VOLATILE_CACHE, false", "VOLATILE_CACHE, true", "VOLATILE_LRU, false"})
+    void aScriptWaitsForCompressionAndThenGetsOom(EvictionPolicy policy, boolean isInTransaction) {
+        Client client = cache.newClient();
+        String[] script = {"eval", "return redis.call('set', 'done', 1)", "0"};
+        if (isInTransaction) {
+            cache.run(client, "multi");
+            cache.run(client, script);
+        }
+        exceedTheLimitWithState(policy);
+
+        assertThat(isInTransaction ? cache.run(client, "exec") : cache.run(client, script))
+                .isEmpty();
         settle();
-        assertThat(cache.run("eval", script, "0")).startsWith("-OOM");
+        assertThat(cache.run(script)).startsWith("-OOM");
+    }
+
+    @Test
+    void aScriptRunsDuringABacklogOnlyAsLongAsItCanEvict() {
+        for (int i = 0; i < 3; i++) {
+            cache.run("set", "entry:" + i, "value", "ex", "100000");
+        }
+        exceedTheLimitWithState(EvictionPolicy.VOLATILE_CACHE);
+        assertThat(cache.run("eval_ro", "return redis.call('dbsize')", "0")).isEqualTo(":104\r\n");
+
+        assertThat(Stream.generate(() -> cache.run(cache.newClient(), "eval", "return redis.call('incr', 'n')", "0"))
+                        .limit(4))
+                .containsExactly(":1\r\n", ":2\r\n", ":3\r\n", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "set text new ifeq OLD",
+                "set text new ifne other",
+                "set text new ifeq OLD get",
+                "json.mget doc doc $.n",
+                "hsetex h1 fxx fields 1 n 8"
+            })
+    void aCommandIsOneUseHoweverOftenItReachesAValue(String command) {
+        storeHashesAndDocument();
+        String old = "old".repeat(300);
+        runOnBoth("set", "text", old);
+        settle();
+        String[] words = command.replace("new", old).replace("OLD", old).split(" ");
+
+        assertThat(runOnBoth(words)).doesNotStartWith("-").doesNotStartWith("$-1");
+        settle();
+        assertThat(compression.stats().keys()).isEqualTo(6);
+
+        runOnBoth(words);
+        settle();
+        assertThat(compression.stats().keys()).as("after the second use").isLessThan(6);
+    }
+
+    @Test
+    void eachCommandOfAScriptIsAUse() {
+        storeHashesAndDocument();
+
+        runOnBoth("eval", "redis.call('hget', 'h1', 'n') return redis.call('hget', 'h1', 'n')", "0");
+
+        assertThat(compression.stats().keys()).isEqualTo(4);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.torc.store.compression;
 
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the values of a partition for which compression does not pay. Not thread-safe.
@@ -8,6 +9,9 @@ import java.util.function.LongConsumer;
  * <p>A value is <em>hot</em>, and stays plain, after about 16 uses between two {@linkplain #decay decays}. Two suffice
  * if they are <em>costly</em>: a change discards the work of compressing, and a partial read decompresses far more than
  * it returns. Costly values have a budget of their own, so that many frequently read values cannot displace them.
+ *
+ * <p>A command uses a value once, even if it compares it and then replaces it. So a cell is stamped with the command
+ * that it counted last.
  *
  * <p>The counts are in a four-way set-associative table. A key without a cell decrements the smallest count of its set,
  * as in the Misra-Gries algorithm, so a scan makes nothing hot. The eviction state cannot serve instead, because most
@@ -20,9 +24,13 @@ public final class HotValues {
     private static final int MAX_COUNT = 15;
     private static final int COSTLY = 16;
     private static final int BYTES_SHIFT = 5;
+    private static final int STAMP_SHIFT = 32;
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
-    /** Two words per cell: the key's hash, and {@code bytes << 5 | COSTLY | count}. Only a hot cell has bytes. */
+    /**
+     * Two words per cell: the key's hash, and {@code stamp << 32 | bytes << 5 | COSTLY | count}. Only a hot cell has
+     * bytes.
+     */
     private final long[] table;
 
     private final HotBudget frequent;
@@ -30,6 +38,13 @@ public final class HotValues {
     private final LongConsumer onCooled;
     private long random = GOLDEN_RATIO;
     private long hotBytes;
+
+    // The command that was announced last, and its number at that time.
+    private @Nullable RunningCommand command;
+    private long commandNumber;
+
+    /** That command's stamp for an ordinary use. It is even, and one more stands for a costly use. */
+    private int commandStamp;
 
     /**
      * @param cells a power of two
@@ -48,12 +63,41 @@ public final class HotValues {
         return random >>> 62 == 0;
     }
 
+    /** Attributes all uses to a command, until that ends. */
+    public void announce(RunningCommand running) {
+        if (!running.equals(command) || running.number() != commandNumber) {
+            command = running;
+            commandNumber = running.number();
+            commandStamp += 2;
+        }
+    }
+
     public void count(long hash, int length, boolean isCostly) {
+        if (command != null && command.number() != commandNumber) {
+            command = null;
+        }
         int cell = cellFor(hash);
+        int counted = command != null && table[cell] == hash ? weightOfCommandAt(cell) : 0;
         int weight = isCostly ? COSTLY_COUNT : 1;
+        if (weight > counted) {
+            add(cell, hash, length, isCostly, weight, counted);
+            if (command != null && table[cell] == hash) {
+                long stamp = commandStamp + (isCostly ? 1 : 0);
+                table[cell + 1] = stamp << STAMP_SHIFT | Integer.toUnsignedLong((int) table[cell + 1]);
+            }
+        }
+    }
+
+    /** Returns what the running command has already added to a cell's count. */
+    private int weightOfCommandAt(int cell) {
+        int stamp = (int) (table[cell + 1] >>> STAMP_SHIFT);
+        return stamp == commandStamp ? 1 : stamp == commandStamp + 1 ? COSTLY_COUNT : 0;
+    }
+
+    private void add(int cell, long hash, int length, boolean isCostly, int weight, int counted) {
         if (table[cell] == hash) {
             boolean restarts = isCostly && !isCostlyAt(cell) && bytesAt(cell) == 0; // one costly use must not suffice
-            int count = restarts ? weight : Math.min(countAt(cell) + weight, MAX_COUNT);
+            int count = restarts ? weight : Math.min(countAt(cell) - counted + weight, MAX_COUNT);
             boolean willBeCostly = isCostly || isCostlyAt(cell);
             long growth = length - (willBeCostly == isCostlyAt(cell) ? bytesAt(cell) : 0);
             boolean isHot = (count >= HOT_COUNT || bytesAt(cell) > 0)
@@ -140,6 +184,6 @@ public final class HotValues {
     }
 
     private long bytesAt(int cell) {
-        return table[cell + 1] >>> BYTES_SHIFT;
+        return (int) table[cell + 1] >>> BYTES_SHIFT;
     }
 }

@@ -80,7 +80,7 @@ final class Entries {
 
     /** ENTRY COMPRESSED. A server without a memory limit has nothing to do. */
     static void compressed(Call call) {
-        if (call.keyspace().compressionFor(true) instanceof Compression compression) {
+        if (call.keyspace().compressionStarter().prepareIf(true) instanceof Compression compression) {
             compression.inherit();
         } else if (call.keyspace().memory().maxmemory() != 0) {
             throw new CommandException(
