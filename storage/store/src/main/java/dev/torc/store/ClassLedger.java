@@ -106,10 +106,18 @@ final class ClassLedger {
         return partition.heap.capacity(record) + INDEX_BYTES;
     }
 
+    /** Whether a record is far too short for the {@link LargestKeys}. Unlike its capacity, that is in its header. */
+    private static boolean isShort(long record) {
+        return Record.size(Record.layout(record)) < LargestKeys.MIN_BYTES / 4;
+    }
+
     // ---- changes
 
     /** Counts a new record, whose value need not be written yet. Its nodes follow with {@link #resized}. */
     void added(int db, long record, @Nullable KeyClass keyClass) {
+        if (keyClass == null && isShort(record)) {
+            return;
+        }
         long bytes = recordBytes(record);
         if (keyClass != null) {
             count(db, keyClass, 1, bytes);
@@ -119,8 +127,12 @@ final class ClassLedger {
 
     /** Subtracts an entry, with its nodes, before it is removed or overwritten. */
     void removing(int db, long record) {
+        KeyClass keyClass = of(db, record);
+        if (keyClass == null && isShort(record) && !LargeCollections.isLarge(record)) {
+            return;
+        }
         long bytes = bytes(record);
-        if (of(db, record) instanceof KeyClass keyClass) {
+        if (keyClass != null) {
             count(db, keyClass, -1, -bytes);
         }
         if (bytes >= LargestKeys.MIN_BYTES) {
