@@ -46,7 +46,7 @@ final class ChangedKeys {
 
     void add(Change change) {
         if (change.effect() == Change.Effect.NOTE
-                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED, Notes.COMPRESSION)
+                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED, Notes.COMPRESSION, Notes.COMBINATIONS)
                         .anyMatch(MarkNotes.text(change)::startsWith)) {
             return;
         }

@@ -13,6 +13,7 @@ import static dev.torc.commands.call.AdmissionCheck.Context.TIMEOUT;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.combinations.CombinationChecks;
 import dev.torc.commands.feature.connection.ClientList;
 import dev.torc.commands.feature.formats.FormatCheck;
 import dev.torc.commands.feature.hosting.HostedSessions;
@@ -55,6 +56,8 @@ final class AdmissionOrder {
                 .add(HostedSessions.of(server).role(), COMMAND, BROADCAST)
                 .add(SlotCheck.of(call), COMMAND, BROADCAST, QUEUED, SCRIPT, RETRY, TIMEOUT)
                 .add(ClientChecks::redirect, COMMAND, QUEUED)
+                .add(CombinationChecks.ofCommands(call), COMMAND, EXEC)
+                .add(CombinationChecks.inScripts(call), SCRIPT)
                 .add(demand, COMMAND) // for EXEC: admits each QUEUED command, and adds up what they need
                 .add(state.failover(), COMMAND)
                 .add(Maintenance.of(server), COMMAND)

@@ -3,6 +3,7 @@ package dev.torc.server.session;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.caching.TagLosses;
+import dev.torc.commands.feature.combinations.Combinations;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.StampTidying;
 import dev.torc.commands.feature.stats.Activity;
@@ -60,6 +61,7 @@ final class Housekeeping implements LoopTask {
     private final PatternInvalidations patterns;
     private final TagLosses tagLosses;
     private final EvictionWatch evictionWatch;
+    private final Combinations combinations;
     private final StampTidying stamps;
     private final Activity activity;
     private final LatencyMonitor latencies;
@@ -84,6 +86,7 @@ final class Housekeeping implements LoopTask {
         this.patterns = PatternInvalidations.of(context.server);
         this.tagLosses = new TagLosses(context.server);
         this.evictionWatch = EvictionWatch.of(context.server);
+        this.combinations = Combinations.of(context.server);
         this.stamps = LocalRegion.of(context.server).tidying();
         this.activity = Activity.of(context.server);
         this.latencies = LatencyMonitor.of(context.server);
@@ -144,6 +147,7 @@ final class Housekeeping implements LoopTask {
         context.server.pause().releaseIfOver(nowMs);
         if (first == 0) {
             loops.sample(nowNs);
+            combinations.sync();
         }
         mayRest = true;
         boolean more = evict(nowMs);

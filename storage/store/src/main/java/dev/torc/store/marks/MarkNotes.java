@@ -55,10 +55,10 @@ public record MarkNotes(List<Own> own, List<Arrival> arrivals) {
         return change.effect() == Change.Effect.NOTE && text(change).startsWith(Notes.HEARD);
     }
 
-    /** Whether a change is a mark or a passing note. Both are frequent, and change no key's value. */
+    /** Whether a change is a mark, a passing note or the table of key combinations. None changes a key's value. */
     public static boolean isBookkeeping(Change change) {
         return isOne(change)
-                || change.effect() == Change.Effect.NOTE && text(change).startsWith(PassingNotes.WORD);
+                || change.effect() == Change.Effect.NOTE && (text(change).startsWith(PassingNotes.WORD) || text(change).startsWith(Notes.COMBINATIONS));
     }
 
     /** Returns the text of a change of a note. */

@@ -53,6 +53,9 @@ public final class Notes {
     /** The note of data that is compressed in memory: {@code CompressionNote}. */
     public static final String COMPRESSION = "compression";
 
+    /** First word of the text that lists the keys which clients use together. The first partition's lock guards it. */
+    public static final String COMBINATIONS = "combinations ";
+
     /** Maximum number of notes. */
     public static final int COUNT_MAX = 2_000;
 

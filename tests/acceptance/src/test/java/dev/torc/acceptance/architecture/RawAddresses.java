@@ -33,7 +33,7 @@ final class RawAddresses {
             proxy.resp proxy.merge proxy.hotkeys proxy.memcached
             commands.call commands.call.spec commands.call.client commands.execution commands.feature.users
             commands.feature.events commands.feature.blocking commands.feature.tracking commands.feature.stats
-            commands.feature.shield
+            commands.feature.shield commands.feature.combinations
             # The handlers of data.
             commands.data.bitmap commands.data.collection commands.data.hash commands.data.hyperloglog
             commands.data.key commands.data.list commands.data.stream

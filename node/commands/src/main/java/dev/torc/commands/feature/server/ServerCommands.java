@@ -3,6 +3,7 @@ package dev.torc.commands.feature.server;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ScriptClock;
+import dev.torc.commands.feature.combinations.CombinationsCommand;
 import dev.torc.commands.feature.server.info.InfoCommand;
 
 /** Attaches the commands about the server, and runs the short ones. */
@@ -41,6 +42,7 @@ public final class ServerCommands {
                 .on("torc|hotkeys", TorcCommand::hotKeys)
                 .on("torc|bigkeys", TorcCommand::bigKeys)
                 .on("torc|prefixes", PrefixesCommand::run)
+                .on("torc|combinations", CombinationsCommand::run)
                 .on("torc|slots", TorcCommand::slots)
                 .on("torc|load", TorcCommand::load);
     }

@@ -1,0 +1,219 @@
+package dev.torc.commands.feature.combinations;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.combinations.Combination.Need;
+import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
+import dev.torc.store.hashing.Hasher;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes commands as they are admitted, so a blocking command counts even if it finds nothing. It refuses none. One
+ * per event loop.
+ *
+ * <p>A script is routed by its first key. Each key that it goes on to use is therefore recorded together with that one,
+ * and the script's other keys need not be remembered. A script without keys is routed by the rule for the empty name,
+ * which takes the place of its first key.
+ */
+public final class CombinationChecks {
+    private static final StateKey<Call, CombinationChecks> KEY = new StateKey<>(CombinationChecks::new);
+    private static final Set<String> ON_ALL_KEYS = Set.of("keys", "scan", "dbsize", "randomkey", "flushdb", "flushall");
+    private static final int SCRIPT_NAME_BYTES = 40;
+    private static final long NO_KEY = 0;
+
+    private final Call call;
+    private final CommandRegistry registry;
+    private final Combinations combinations;
+    private final UsedKeys used = new UsedKeys();
+    private final FrequentTransactions transactions;
+
+    /** Copies of the latest script's first key, and of its digest or function name. */
+    private final NativeBuffer firstKey = NativeBuffer.automatic(UsedKeys.NAME_BYTES);
+
+    private final byte[] scriptName = new byte[SCRIPT_NAME_BYTES];
+    private @Nullable CommandSpec script;
+    private int scriptNameLength;
+    private int scriptDb;
+    private int firstKeyLength;
+    private long firstKeyHash;
+
+    private CombinationChecks(Call call) {
+        this.call = call;
+        this.registry = call.server().commands();
+        this.combinations = Combinations.of(call.server());
+        this.transactions = new FrequentTransactions(call, combinations);
+    }
+
+    /** Returns the check for requests and for the commands that EXEC runs. */
+    public static AdmissionCheck ofCommands(Call call) {
+        CombinationChecks checks = call.states().get(KEY);
+        return checks.observing(checks::mayNeedOneShard, _ -> checks.observeCommand());
+    }
+
+    /** Returns the check for the commands of scripts. */
+    public static AdmissionCheck inScripts(Call call) {
+        CombinationChecks checks = call.states().get(KEY);
+        return checks.observing(spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::observeInScript);
+    }
+
+    private AdmissionCheck observing(Predicate<CommandSpec> applies, LongConsumer observer) {
+        return new AdmissionCheck() {
+            @Override
+            public boolean isOn() {
+                return call.server().cluster() != null;
+            }
+
+            @Override
+            public boolean appliesTo(CommandSpec spec) {
+                return applies.test(spec);
+            }
+
+            @Override
+            public Verdict check(Call checked, long hash, Context context) {
+                observer.accept(hash);
+                return Verdict.RUN;
+            }
+        };
+    }
+
+    private static boolean hasKeys(CommandSpec spec) {
+        return !spec.keySpecs().isEmpty() || spec.hasMovableKeys();
+    }
+
+    private boolean mayNeedOneShard(CommandSpec spec) {
+        boolean hasSeveral = (hasKeys(spec) && registry.locking(spec) != Locking.KEY) || spec.mayTouchUnnamedKeys();
+        return spec.name().equals("exec")
+                || (hasSeveral
+                        && !spec.has(Trait.DIVISIBLE)
+                        && !spec.isAdmin()
+                        && !spec.name().equals("watch"));
+    }
+
+    private boolean hasOneShard() {
+        return call.server().cluster() instanceof Cluster cluster
+                && cluster.view().shards().size() == 1;
+    }
+
+    private void observeCommand() {
+        CommandSpec spec = call.spec();
+        if (registry.isScript(spec)) {
+            beginScript();
+        }
+        if (!hasOneShard()) {
+            return;
+        }
+        if (!hasKeys(spec)) {
+            transactions.observe(used);
+            return;
+        }
+        if (call.client().transaction() != null) {
+            return; // it is only being queued, and may run in another database
+        }
+        KeyPositions keys = call.keys();
+        if (keys.count() > 1 || (keys.count() == 1 && spec.mayTouchUnnamedKeys())) {
+            used.clear();
+            observeKeys(call.hash(keys.position(0)));
+        }
+    }
+
+    private void beginScript() {
+        script = call.spec();
+        scriptDb = call.db();
+        boolean hasSource = script.name().equals("eval") || script.name().equals("eval_ro");
+        scriptNameLength = hasSource ? 0 : Math.min(call.length(1), SCRIPT_NAME_BYTES);
+        Memory.copy(call.address(1), scriptName, 0, scriptNameLength);
+        firstKeyLength = 0;
+        firstKeyHash = NO_KEY;
+        if (call.keys().count() > 0) {
+            int first = call.keys().position(0);
+            firstKeyHash = call.hash(first);
+            firstKeyLength = Math.min(call.length(first), UsedKeys.NAME_BYTES);
+            Memory.copy(call.address(first), firstKey.address(), firstKeyLength);
+        }
+    }
+
+    private void observeInScript(long hash) {
+        CommandSpec spec = call.spec();
+        boolean isFirstKey = hash == firstKeyHash && registry.locking(spec) == Locking.KEY;
+        if ((isFirstKey && !spec.mayTouchUnnamedKeys() && call.db() == scriptDb)
+                || !hasOneShard()
+                || (hasKeys(spec) && call.keys().count() == 0)) {
+            return;
+        }
+        used.clear();
+        if (call.db() != scriptDb) {
+            record(Need.SEVERAL_DATABASES);
+        } else if (hasKeys(spec)) {
+            used.addKey(firstKey.address(), firstKeyLength);
+            observeKeys(firstKeyHash);
+        } else {
+            record(Need.DATABASE);
+        }
+    }
+
+    /** Records the command's keys together with those in {@link #used}, unless all have the given hash. */
+    private void observeKeys(long firstHash) {
+        KeyPositions keys = call.keys();
+        for (int i = 0; i < keys.count(); i++) {
+            used.addKey(call.address(keys.position(i)), call.length(keys.position(i)));
+        }
+        if (call.spec().mayTouchUnnamedKeys() && call.spec().name().startsWith("sort") && SortOptions.leadToOtherKeys(call)) {
+            used.clear();
+            record(Need.DATABASE);
+            return;
+        }
+        if (used.areKnown(combinations.table(), call.db(), Need.ONE_SHARD)) {
+            return;
+        }
+        boolean isOneKey = true;
+        boolean isOneSlot = true;
+        for (int i = 0; i < keys.count(); i++) {
+            long hash = call.hash(keys.position(i));
+            isOneKey &= hash == firstHash;
+            isOneSlot &= Hasher.slot(hash) == Hasher.slot(firstHash);
+        }
+        if (!isOneSlot || firstHash == NO_KEY) {
+            record(Need.ONE_SHARD);
+        } else if (!isOneKey && record(Need.ONE_SLOT)) {
+            used.keepTagged();
+            if (!used.isEmpty()) {
+                record(Need.HASH_TAG);
+            }
+        }
+    }
+
+    /** Returns whether the combination is new. */
+    private boolean record(Need need) {
+        boolean isNew = !used.areKnown(combinations.table(), call.db(), need);
+        if (isNew) {
+            combinations.add(used.toCombination(call.db(), need, command(), call.client()));
+        }
+        return isNew;
+    }
+
+    /** Describes the command, such as {@code BRPOP} or {@code HSET in EVALSHA 1f3c...}. */
+    private String command() {
+        String own = call.spec().name().toUpperCase(Locale.ROOT);
+        if (script == null || (!call.inScript() && !registry.isScript(call.spec()))) {
+            return own;
+        }
+        String name = new String(scriptName, 0, scriptNameLength, StandardCharsets.ISO_8859_1);
+        String outer = (script.name().toUpperCase(Locale.ROOT) + " " + name).strip();
+        return call.inScript() ? own + " in " + outer : outer;
+    }
+}
