@@ -1,0 +1,53 @@
+package dev.torc.app.growth;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.torc.commands.feature.combinations.Combination;
+import dev.torc.commands.feature.combinations.NamePattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Names and prefixes that stay on one shard.
+ *
+ * @param causes empty for a rule that the cluster has already
+ */
+record Rule(int db, List<NamePattern> keys, List<Combination> causes) {
+    private static final int SHOWN_KEYS = 6;
+
+    Rule {
+        keys = NamePattern.minimal(keys);
+        causes = List.copyOf(causes);
+    }
+
+    static Rule existing(int db, List<NamePattern> keys) {
+        return new Rule(db, keys, List.of());
+    }
+
+    boolean covers(Combination combination) {
+        return db == combination.db() && combination.isWithin(keys);
+    }
+
+    boolean overlaps(Rule other) {
+        return db == other.db && keys.stream().anyMatch(key -> other.keys.stream().anyMatch(key::overlaps));
+    }
+
+    Rule join(Rule other) {
+        return new Rule(
+                db,
+                Stream.concat(keys.stream(), other.keys.stream()).toList(),
+                Stream.concat(causes.stream(), other.causes.stream()).toList());
+    }
+
+    /** Returns a short list of keys for people. The many prefixes that stand for identifiers count as one item. */
+    static String describe(List<NamePattern> keys) {
+        List<NamePattern> shown = new ArrayList<>(keys);
+        if (shown.containsAll(RuleDerivation.DIGITS)) {
+            shown.removeIf(key -> key.kind() == NamePattern.Kind.PREFIX && key.text().matches("[0-9a-f]{1,8}"));
+            shown.add(NamePattern.IDENTIFIERS);
+        }
+        return shown.stream().limit(SHOWN_KEYS).map(NamePattern::toString).collect(joining(", "))
+                + (shown.size() > SHOWN_KEYS ? " and " + (shown.size() - SHOWN_KEYS) + " more" : "");
+    }
+}
