@@ -30,7 +30,8 @@ record Rule(int db, List<NamePattern> keys, List<Combination> causes) {
     }
 
     boolean overlaps(Rule other) {
-        return db == other.db && keys.stream().anyMatch(key -> other.keys.stream().anyMatch(key::overlaps));
+        return db == other.db
+                && keys.stream().anyMatch(key -> other.keys.stream().anyMatch(key::overlaps));
     }
 
     Rule join(Rule other) {
@@ -44,7 +45,8 @@ record Rule(int db, List<NamePattern> keys, List<Combination> causes) {
     static String describe(List<NamePattern> keys) {
         List<NamePattern> shown = new ArrayList<>(keys);
         if (shown.containsAll(RuleDerivation.DIGITS)) {
-            shown.removeIf(key -> key.kind() == NamePattern.Kind.PREFIX && key.text().matches("[0-9a-f]{1,8}"));
+            shown.removeIf(
+                    key -> key.kind() == NamePattern.Kind.PREFIX && key.text().matches("[0-9a-f]{1,8}"));
             shown.add(NamePattern.IDENTIFIERS);
         }
         return shown.stream().limit(SHOWN_KEYS).map(NamePattern::toString).collect(joining(", "))

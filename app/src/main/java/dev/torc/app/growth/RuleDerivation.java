@@ -53,7 +53,8 @@ final class RuleDerivation {
         derivation.widen();
         derivation.cover(Need.SPEED);
         derivation.keepHashTagsTogether();
-        derivation.rules.sort(Comparator.comparingInt(Rule::db).thenComparing(rule -> rule.keys().getFirst()));
+        derivation.rules.sort(Comparator.comparingInt(Rule::db)
+                .thenComparing(rule -> rule.keys().getFirst()));
         return new SplitPlan(before, derivation.rules, derivation.having(Need.SEVERAL_DATABASES), memory);
     }
 
@@ -67,7 +68,8 @@ final class RuleDerivation {
 
     private void cover(Combination combination) {
         Combination concrete = concrete(combination);
-        if (rules.stream().noneMatch(rule -> rule.covers(concrete) && rule.causes().isEmpty())) {
+        if (rules.stream()
+                .noneMatch(rule -> rule.covers(concrete) && rule.causes().isEmpty())) {
             add(new Rule(combination.db(), concrete.keys(), List.of(combination)));
         }
     }
@@ -87,7 +89,8 @@ final class RuleDerivation {
             for (NamePattern key : rule.causes().isEmpty() ? List.<NamePattern>of() : rule.keys()) {
                 for (Matcher segment = SEGMENT.matcher(key.text()); segment.find(); ) {
                     List<Rule> narrow = List.copyOf(rules);
-                    add(Rule.existing(rule.db(), List.of(NamePattern.prefix(key.text().substring(0, segment.end())))));
+                    add(Rule.existing(
+                            rule.db(), List.of(NamePattern.prefix(key.text().substring(0, segment.end())))));
                     if (held(true) <= cacheLimit && held(false) <= limit) {
                         break;
                     }
@@ -113,7 +116,9 @@ final class RuleDerivation {
         }
     }
 
-    /** A rule for a key without a hash tag separates nothing, because the keys that have its name as a tag follow it. */
+    /**
+     * A rule for a key without a hash tag separates nothing, because the keys that have its name as a tag follow it.
+     */
     private boolean isTorn(Combination combination) {
         Combination concrete = concrete(combination);
         List<NamePattern> tagged = having(Need.HASH_TAG).stream()
@@ -138,8 +143,7 @@ final class RuleDerivation {
             keys.addAll(DIGITS);
             "abcdef".chars().forEach(letter -> addDigests(Character.toString(letter), spared, keys));
         }
-        return new Combination(
-                combination.db(), combination.need(), keys, combination.command(), combination.client());
+        return new Combination(combination.db(), combination.need(), keys, combination.command(), combination.client());
     }
 
     /** Covers the digests with a start by prefixes that leave out other names, such as {@code cache:}. */

@@ -43,7 +43,8 @@ public final class SplitPlan {
     }
 
     private long held(List<Rule> rules) {
-        return Math.min(memory.totalBytes(), rules.stream().mapToLong(this::bytes).sum());
+        return Math.min(
+                memory.totalBytes(), rules.stream().mapToLong(this::bytes).sum());
     }
 
     private long bytes(Rule rule) {
@@ -71,8 +72,8 @@ public final class SplitPlan {
         if (!isTelling || spreadingBytes() > littleBytes || addedBytes < littleBytes) {
             return Optional.empty();
         }
-        Combination cause =
-                mainCause(added().stream().flatMap(rule -> rule.causes().stream()).toList());
+        Combination cause = mainCause(
+                added().stream().flatMap(rule -> rule.causes().stream()).toList());
         return Optional.of("little would spread. "
                 + explain(
                         cause,
@@ -116,7 +117,11 @@ public final class SplitPlan {
                         added().stream()
                                 .map(rule -> new Json()
                                         .put("database", rule.db())
-                                        .put("keys", rule.keys().stream().map(NamePattern::encoded).toList())
+                                        .put(
+                                                "keys",
+                                                rule.keys().stream()
+                                                        .map(NamePattern::encoded)
+                                                        .toList())
                                         .put("bytes", bytes(rule))
                                         .put("usedBy", mainCause(rule.causes()).origin()))
                                 .toList());

@@ -28,7 +28,10 @@ class RuleDerivationTest {
                 : Stream.of(names).map(NamePattern::of).toList();
         used.add(new Combination(0, need, keys, "COMMAND" + used.size(), "name=client" + used.size()));
         Combination added = used.getLast();
-        List<NamePattern> tagged = Stream.of(names).filter(name -> name.contains("{")).map(NamePattern::of).toList();
+        List<NamePattern> tagged = Stream.of(names)
+                .filter(name -> name.contains("{"))
+                .map(NamePattern::of)
+                .toList();
         if (need == Need.ONE_SLOT && !tagged.isEmpty()) {
             used.add(new Combination(0, Need.HASH_TAG, tagged, "", ""));
         }
@@ -113,7 +116,8 @@ class RuleDerivationTest {
         assertThat(rules()).containsExactly("names that begin with an identifier", "bull:*");
         List<NamePattern> keys = plan().added().getFirst().keys();
         Random random = new Random(1);
-        assertThat(Stream.generate(() -> NamePattern.key(new UUID(random.nextLong(), 0) + ".reply")).limit(10_000))
+        assertThat(Stream.generate(() -> NamePattern.key(new UUID(random.nextLong(), 0) + ".reply"))
+                        .limit(10_000))
                 .allMatch(name -> keys.stream().anyMatch(key -> key.includes(name)));
         assertThat(plan().stayingBytes()).isZero();
     }

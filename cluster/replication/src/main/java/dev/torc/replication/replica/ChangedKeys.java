@@ -47,7 +47,13 @@ final class ChangedKeys {
 
     void add(Change change) {
         if (change.effect() == Change.Effect.NOTE
-                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED, Notes.COMPRESSION, Notes.COMBINATIONS, TransactionNotes.WORD)
+                && Stream.of(
+                                Notes.HEARD,
+                                Notes.PAST,
+                                Notes.SPARED,
+                                Notes.COMPRESSION,
+                                Notes.COMBINATIONS,
+                                TransactionNotes.WORD)
                         .anyMatch(MarkNotes.text(change)::startsWith)) {
             return;
         }

@@ -43,7 +43,8 @@ public final class Coarsening {
             boolean hasManyPatterns = patterns(table.all) > maxPatterns;
             boolean isFull = hasManyPatterns || table.all.size() > maxCombinations;
             hasChanged = table.shorten(isFull ? MANY_BRANCHES : IDENTIFIER_BRANCHES)
-                    || (isFull && (table.mergeOverlapping() || table.shorten(2) || table.mergeLargest(hasManyPatterns)));
+                    || (isFull
+                            && (table.mergeOverlapping() || table.shorten(2) || table.mergeLargest(hasManyPatterns)));
         }
         return List.copyOf(table.all);
     }
@@ -60,7 +61,8 @@ public final class Coarsening {
                 String text = key.text();
                 for (int end = endOfWord(text, 0), next; end < text.length(); end = next) {
                     next = endOfWord(text, end);
-                    branches.computeIfAbsent(new Stem(each.db(), each.need(), text.substring(0, end)), _ -> new HashSet<>())
+                    branches.computeIfAbsent(
+                                    new Stem(each.db(), each.need(), text.substring(0, end)), _ -> new HashSet<>())
                             .add(text.substring(end, next));
                 }
             }
@@ -107,7 +109,8 @@ public final class Coarsening {
         int before = all.size();
         for (int i = 0; i < all.size(); i++) {
             for (int j = all.size() - 1; j > i; j--) {
-                if (all.get(i).isLike(all.get(j)) && all.get(i).overlaps(all.get(j).keys())) {
+                if (all.get(i).isLike(all.get(j))
+                        && all.get(i).overlaps(all.get(j).keys())) {
                     all.set(i, all.get(i).with(all.remove(j).keys()));
                 }
             }

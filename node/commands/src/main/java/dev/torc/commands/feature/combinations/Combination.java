@@ -22,7 +22,9 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
         ONE_SHARD,
         /** A command or script used keys of one slot. They need a rule only if a rule would separate them. */
         ONE_SLOT,
-        /** The keys of a {@link #ONE_SLOT} combination that have a hash tag. They follow the tag unless a rule has them. */
+        /**
+         * The keys of a {@link #ONE_SLOT} combination that have a hash tag. They follow the tag unless a rule has them.
+         */
         HASH_TAG,
         /** A frequent transaction uses these keys, and is faster within one shard. */
         SPEED,

@@ -68,7 +68,8 @@ public final class CombinationChecks {
     /** Returns the check for the commands of scripts. */
     public static AdmissionCheck inScripts(Call call) {
         CombinationChecks checks = call.states().get(KEY);
-        return checks.observing(spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::observeInScript);
+        return checks.observing(
+                spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::observeInScript);
     }
 
     private AdmissionCheck observing(Predicate<CommandSpec> applies, LongConsumer observer) {
@@ -172,7 +173,9 @@ public final class CombinationChecks {
         for (int i = 0; i < keys.count(); i++) {
             used.addKey(call.address(keys.position(i)), call.length(keys.position(i)));
         }
-        if (call.spec().mayTouchUnnamedKeys() && call.spec().name().startsWith("sort") && SortOptions.leadToOtherKeys(call)) {
+        if (call.spec().mayTouchUnnamedKeys()
+                && call.spec().name().startsWith("sort")
+                && SortOptions.leadToOtherKeys(call)) {
             used.clear();
             record(Need.DATABASE);
             return;

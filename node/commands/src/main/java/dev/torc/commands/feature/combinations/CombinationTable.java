@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumMap;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +54,8 @@ final class CombinationTable {
 
     private CombinationTable(List<Combination> combinations) {
         this.combinations = List.copyOf(combinations);
-        this.byDatabase = new BitSet[combinations.stream().mapToInt(Combination::db).max().orElse(0) + 1];
+        this.byDatabase =
+                new BitSet[combinations.stream().mapToInt(Combination::db).max().orElse(0) + 1];
         Arrays.setAll(byDatabase, _ -> new BitSet());
         Map<String, Entry> byText = new TreeMap<>(Map.of("", new Entry("")));
         for (int i = 0; i < combinations.size(); i++) {
@@ -167,7 +167,8 @@ final class CombinationTable {
                     each.client(),
                     Integer.toString(each.keys().size())));
             each.keys().forEach(key -> words.add(key.encoded()));
-            words.forEach(word -> text.append(word.length()).append(':').append(word).append(' '));
+            words.forEach(
+                    word -> text.append(word.length()).append(':').append(word).append(' '));
         }
         return text.toString();
     }
@@ -189,7 +190,8 @@ final class CombinationTable {
                 List<NamePattern> keys = words.subList(at + 5, end).stream()
                         .map(NamePattern::decode)
                         .toList();
-                decoded.add(new Combination(db, Need.of(words.get(at + 1)), keys, words.get(at + 2), words.get(at + 3)));
+                decoded.add(
+                        new Combination(db, Need.of(words.get(at + 1)), keys, words.get(at + 2), words.get(at + 3)));
                 at = end;
             }
             return decoded;

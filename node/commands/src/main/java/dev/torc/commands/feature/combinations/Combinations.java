@@ -59,8 +59,9 @@ public final class Combinations {
     /** Returns whether the table had a combination with this ID. */
     synchronized boolean forget(String id) {
         read();
-        List<Combination> forgotten =
-                table.combinations().stream().filter(each -> each.id().equals(id)).toList();
+        List<Combination> forgotten = table.combinations().stream()
+                .filter(each -> each.id().equals(id))
+                .toList();
         for (Combination each : unsaved.combinations()) {
             if (forgotten.stream().anyMatch(gone -> gone.includes(each))) {
                 unsaved = unsaved.without(each.id());

@@ -66,7 +66,8 @@ public final class CombinationsCommand {
         try {
             List<NamePattern> keys =
                     call.texts(FIRST_PATTERN).stream().map(NamePattern::decode).toList();
-            Refusals.of(call.server()).add(new Combination(db, Need.ONE_SHARD, keys, call.text(5), call.text(6)), count);
+            Refusals.of(call.server())
+                    .add(new Combination(db, Need.ONE_SHARD, keys, call.text(5), call.text(6)), count);
         } catch (IllegalArgumentException _) {
             throw new CommandException(Errors.SYNTAX);
         }

@@ -128,7 +128,8 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
         if (space < 0 || word.length() - space - 1 > MAX_BYTES) {
             throw new IllegalArgumentException("not a key pattern");
         }
-        return new NamePattern(Kind.valueOf(word.substring(0, space).toUpperCase(Locale.ROOT)), word.substring(space + 1));
+        return new NamePattern(
+                Kind.valueOf(word.substring(0, space).toUpperCase(Locale.ROOT)), word.substring(space + 1));
     }
 
     /** Returns a key or prefix as an option of {@code torc cluster placement}, quoted for a shell. */

@@ -48,7 +48,8 @@ final class UsedKeys {
     void keepTagged() {
         int kept = 0;
         for (int i = 0; i < count; i++) {
-            if (lengths[i] == NAME_BYTES || Memory.toLatin1(addresses[i], lengths[i]).contains("{")) {
+            if (lengths[i] == NAME_BYTES
+                    || Memory.toLatin1(addresses[i], lengths[i]).contains("{")) {
                 addresses[kept] = addresses[i];
                 lengths[kept++] = lengths[i];
             }

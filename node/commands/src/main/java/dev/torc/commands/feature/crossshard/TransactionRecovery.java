@@ -134,7 +134,8 @@ public final class TransactionRecovery {
 
     private CompletableFuture<String> finish(ClusterView view, OpenTransaction open, boolean commits) {
         String slot = Integer.toString(open.slot());
-        return ask(view, open.slot(), List.of("TORC", "FINISH", open.id(), slot, commits ? "COMMIT" : "ABORT", "QUIET"));
+        return ask(
+                view, open.slot(), List.of("TORC", "FINISH", open.id(), slot, commits ? "COMMIT" : "ABORT", "QUIET"));
     }
 
     private CompletableFuture<String> ask(ClusterView view, int slot, List<String> words) {

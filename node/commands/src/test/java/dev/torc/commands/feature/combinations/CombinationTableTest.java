@@ -79,7 +79,10 @@ class CombinationTableTest {
     @Test
     void endlessNamesWithoutAPrefixClaimTheDatabase() {
         IntStream.range(0, CombinationTable.MAX_PATTERNS).forEach(i -> use(List.of(word(2 * i), word(2 * i + 1))));
-        assertThat(table.combinations()).singleElement().extracting(Combination::keys).isEqualTo(List.of(NamePattern.ALL));
+        assertThat(table.combinations())
+                .singleElement()
+                .extracting(Combination::keys)
+                .isEqualTo(List.of(NamePattern.ALL));
     }
 
     @ParameterizedTest

@@ -30,7 +30,8 @@ class CombinationsTest {
         commands.server().process(new FakeProcess());
         ClusterView.Node myself = new ClusterView.Node("1".repeat(40), "10.0.0.1", "", 7001, 0, "", false);
         List<ClusterView.Shard> shards = List.of(new ClusterView.Shard("a", 1, myself, List.of(), true));
-        commands.server().cluster(new FixedCluster(new ClusterView(1, myself, shards, List.of(), new short[Slots.COUNT])));
+        commands.server()
+                .cluster(new FixedCluster(new ClusterView(1, myself, shards, List.of(), new short[Slots.COUNT])));
         commands.run("CONFIG", "SET", "cluster-multi-slot-commands", "yes");
         return commands;
     }
@@ -174,7 +175,8 @@ class CombinationsTest {
     void aForgottenCombinationReturnsWithItsNextUse() {
         run("EVAL redis.call('DBSIZE') 0; RENAME a b");
         Combinations.of(node.server()).sync();
-        assertThat(node.run("TORC", "COMBINATIONS", "FORGET", list(node).getFirst().id()))
+        assertThat(node.run(
+                        "TORC", "COMBINATIONS", "FORGET", list(node).getFirst().id()))
                 .isEqualTo(":1\r\n");
         Combinations.of(node.server()).sync();
         assertThat(seen(node)).containsExactly("ONE_SHARD [a, b]");
