@@ -27,6 +27,7 @@ nav:
       - Connect:
           - Cluster clients: cluster-clients.md
           - The proxy: proxy.md
+          - Placement rules: placement.md
           - memcached: memcached.md
           - Java: java-client.md
           - Spring and JCache: java-frameworks.md

@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
             ClusterCommand.Nodes.class,
             ClusterCommand.Slots.class,
             ConfigCommands.class,
+            PlacementCommands.class,
             ClusterCommand.FailOver.class,
             SizeCommand.class,
             ResizeCommands.AddShard.class,

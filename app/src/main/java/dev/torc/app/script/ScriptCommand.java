@@ -6,7 +6,6 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.hashing.Slots;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.topology.Node;
@@ -95,10 +94,10 @@ public final class ScriptCommand extends TerminalCommand {
         request.addAll(keys);
         request.addAll(arguments);
         Cluster cluster = server.cluster();
-        int slot = keys.isEmpty() ? 0 : Slots.of(keys.getFirst().getBytes(UTF_8));
+        byte[] key = (keys.isEmpty() ? "" : keys.getFirst()).getBytes(UTF_8);
         Node node = keys.isEmpty() && cluster.address().group() == null && cluster.database() == null
                 ? cluster.nodes().getFirst()
-                : cluster.now().primary(cluster.database(), slot);
+                : cluster.now().primaryOf(cluster.database(), key);
         try (ClusterClient client = new ClusterClient(cluster, Duration.ZERO)) {
             // Sent only once, since a script may do harm if it runs twice.
             return client.at(node, connection -> connection.attempt(request.toArray()));

@@ -27,6 +27,7 @@ import dev.torc.settings.NumberSetting;
 import dev.torc.settings.Setting;
 import dev.torc.slots.MovingSlots;
 import dev.torc.storage.FileNames;
+import dev.torc.store.hashing.PlacementRules;
 import dev.torc.text.Plural;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
@@ -51,6 +52,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,6 +68,7 @@ public final class ClusterMember implements ServerCluster {
      */
     private static final long KEPT_SLOTS_MS = 5_000;
 
+    private static final long COMMIT_PATIENCE_S = 15;
     private static final long RETRY_NANOS = 1_000_000_000;
     private static final long HANDOVER_CHECK_NANOS = 10_000_000;
 
@@ -78,6 +81,7 @@ public final class ClusterMember implements ServerCluster {
     private final MovingSlots slots;
     private final NodePlace place;
     private final ScriptMirror scripts;
+    private final RuleChanges rules;
     private final ClusterDefinitions definitions;
     private volatile @Nullable ZooKeeperCoordination coordination;
 
@@ -115,6 +119,7 @@ public final class ClusterMember implements ServerCluster {
         this.place = new NodePlace(this.replication);
         this.definitions = new ClusterDefinitions(server, place, ClusterDefinitions.Patience.DEFAULT);
         this.scripts = new ScriptMirror(server, new SocketConnector(torc));
+        this.rules = new RuleChanges(server, place, formats::areCurrent, new SocketConnector(torc), this::commit);
         this.slots = new MovingSlots(
                 torc,
                 this.replication,
@@ -162,6 +167,7 @@ public final class ClusterMember implements ServerCluster {
         ServerClocks clocks = new ServerClocks(server);
         place.self(announced);
         Topology last = Objects.requireNonNull(stored).read();
+        slots.place(last.placement());
         place.show(last);
         ZooKeeperCoordination service = new ZooKeeperCoordination(settings, decisions::submit);
         coordination = service;
@@ -178,7 +184,7 @@ public final class ClusterMember implements ServerCluster {
                 announced,
                 new PatchingCoordination(FailPoints.around(service)),
                 control,
-                new ShardSlots(slots, encrypted),
+                new ShardSlots(slots, encrypted, () -> Objects.requireNonNull(node).topology()),
                 clocks,
                 decisions::after,
                 Timing.DEFAULT,
@@ -361,6 +367,7 @@ public final class ClusterMember implements ServerCluster {
     private void adopt(Topology topology) {
         String id = place.self().id();
         store(topology, id);
+        slots.place(topology.placement());
         formats.adopt(topology);
         place.adopt(topology);
         if (server.settings().cluster.multiSlotCommands.isOn()) { // the cluster poses as one server
@@ -368,7 +375,7 @@ public final class ClusterMember implements ServerCluster {
                     .filter(other -> !other.id().equals(id))
                     .toList());
         }
-        slotsMove = !topology.isBalanced();
+        slotsMove = !topology.isBalanced() || topology.ruleChange() != null;
         if (!place.isLoaded()) {
             place.show(topology); // commands with keys still wait
             return;
@@ -396,6 +403,12 @@ public final class ClusterMember implements ServerCluster {
         } else {
             file.write();
         }
+    }
+
+    private CompletableFuture<Outcome> commit(Topology before, Topology next) {
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        decisions.submit(() -> Objects.requireNonNull(node).commit(before, next, outcome::complete));
+        return outcome.completeOnTimeout(Outcome.UNKNOWN, COMMIT_PATIENCE_S, TimeUnit.SECONDS);
     }
 
     private void transfersChanged() {
@@ -493,6 +506,16 @@ public final class ClusterMember implements ServerCluster {
     }
 
     @Override
+    public void place(boolean adds, int db, PlacementRules.Names names, Consumer<String> done) {
+        rules.begin(adds, db, names, done);
+    }
+
+    @Override
+    public void cancelPlacing(Consumer<String> done) {
+        rules.cancel(done);
+    }
+
+    @Override
     public @Nullable String failOver() {
         ZooKeeperCoordination service = coordination;
         ClusterView.Shard mine = view().myShard();
@@ -535,6 +558,7 @@ public final class ClusterMember implements ServerCluster {
             running.interrupt();
         }
         definitions.close();
+        rules.close();
         ZooKeeperCoordination service = coordination;
         if (service != null) {
             service.close();

@@ -46,6 +46,10 @@ final class NodePlace implements Membership {
         topology = next;
     }
 
+    boolean hasFailed(Node node) {
+        return failed.ids().contains(node.id());
+    }
+
     void noticeLoaded() {
         isLoaded = true;
     }

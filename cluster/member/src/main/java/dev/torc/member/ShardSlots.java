@@ -5,16 +5,19 @@ import dev.torc.slots.MovingSlots;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Move;
 import dev.torc.topology.SlotTransfers;
+import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Applies the cluster's decisions to the data of moving slots.
  *
  * @param encrypted whether links to primaries use TLS
+ * @param topology returns the topology that the decisions were made by
  */
-record ShardSlots(MovingSlots slots, boolean encrypted) implements SlotTransfers {
+record ShardSlots(MovingSlots slots, boolean encrypted, Supplier<Topology> topology) implements SlotTransfers {
     static SlotSet set(List<SlotRange> ranges) {
         BitSet set = new BitSet();
         ranges.forEach(range -> set.set(range.first(), range.last() + 1));
@@ -23,6 +26,7 @@ record ShardSlots(MovingSlots slots, boolean encrypted) implements SlotTransfers
 
     @Override
     public void own(List<SlotRange> owned, List<Fetch> fetches) {
+        slots.place(topology.get().placement());
         slots.own(set(owned), fetches.stream().map(this::fetch).toList());
     }
 
@@ -34,7 +38,8 @@ record ShardSlots(MovingSlots slots, boolean encrypted) implements SlotTransfers
                 fetch.source().host(),
                 fetch.source().linkPort(encrypted),
                 fetch.sourceEpoch(),
-                move.maxRate());
+                move.maxRate(),
+                topology.get().placementOf(move));
     }
 
     @Override

@@ -10,8 +10,7 @@ import dev.torc.links.Buffer;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.Hasher;
-import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.store.hashing.KeySelection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -140,18 +139,18 @@ public final class Feed implements AutoCloseable {
     /**
      * Hands out the keys of some ranges in slices, and the journal's frames between them.
      *
-     * @param slots the home slots whose keys are wanted
+     * @param keys the keys that are wanted
      * @param ranges in the order of the copy, which must ascend for {@link #select}; the target has the keys before the
      *     first one already, or does not want them
      */
-    public void copy(Keyspace keyspace, SlotSet slots, List<HashRange> ranges, Frames frames, Slices slices)
+    public void copy(Keyspace keyspace, KeySelection keys, List<HashRange> ranges, Frames frames, Slices slices)
             throws IOException, PositionGoneException {
         if (ranges.isEmpty()) {
             return;
         }
         copyOrder = keyspace.hasher();
         uncopied = ranges.getFirst().first();
-        try (RangeSource source = new RangeSource(keyspace, slots, ranges);
+        try (RangeSource source = new RangeSource(keyspace, keys, ranges);
                 Buffer slice = new Buffer(keyspace.pages())) {
             while (!source.isComplete()) {
                 slice.clear();
@@ -185,19 +184,20 @@ public final class Feed implements AutoCloseable {
     }
 
     /**
-     * Appends the effects of a frame that concern some home slots, without those on keys that the copy has yet to
+     * Appends the effects of a frame that concern selected keys, without those on keys that the copy has yet to
      * bring.
      *
      * @param keyless says which effects without a key are wanted
      */
-    public void select(long frame, SlotSet slots, WholeDatabases whole, Predicate<Change> keyless, Buffer to) {
+    public void select(long frame, KeySelection keys, Predicate<Change> keyless, Buffer to) {
         for (effects.of(frame); effects.hasNext(); ) {
             long from = effects.address();
             boolean wanted;
             if (effects.concernsAllKeys()) {
                 wanted = keyless.test(effects.next());
-            } else if (slots.contains(whole.home(effects.db(), effects.slot()))) {
-                wanted = isCopied(effects.next());
+            } else if (keys.mayHave(effects.db(), effects.slot())) {
+                Change change = effects.next();
+                wanted = keys.has(change.db(), change.slot(), change.key(), change.keyLength()) && isCopied(change);
             } else {
                 wanted = false;
                 effects.skip();

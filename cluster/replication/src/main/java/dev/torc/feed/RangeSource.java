@@ -11,7 +11,7 @@ import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
-import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.KeySelection;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.ssd.Place;
 import java.util.ArrayDeque;
@@ -59,7 +59,7 @@ public final class RangeSource implements AutoCloseable {
 
     private final Keyspace keyspace;
     private final boolean endsCopy;
-    private final SlotSet slots;
+    private final KeySelection wanted;
     private final RangeWalk walk;
     private final ArrayDeque<HashRange> ranges;
     private final Key key = new Key();
@@ -76,14 +76,14 @@ public final class RangeSource implements AutoCloseable {
     private int swaps;
     private long keys;
 
-    RangeSource(Keyspace keyspace, SlotSet slots, List<HashRange> ranges) {
-        this(keyspace, slots, ranges, Part.ALL);
+    RangeSource(Keyspace keyspace, KeySelection wanted, List<HashRange> ranges) {
+        this(keyspace, wanted, ranges, Part.ALL);
     }
 
-    RangeSource(Keyspace keyspace, SlotSet slots, List<HashRange> ranges, Part part) {
+    RangeSource(Keyspace keyspace, KeySelection wanted, List<HashRange> ranges, Part part) {
         this.begun = part == Part.MIDDLE || part == Part.LAST;
         this.endsCopy = part == Part.ALL || part == Part.LAST;
-        this.slots = slots;
+        this.wanted = wanted;
         this.keyspace = keyspace;
         this.walk = RangeWalk.forValues(keyspace);
         this.ranges = new ArrayDeque<>(ranges);
@@ -198,7 +198,7 @@ public final class RangeSource implements AutoCloseable {
 
     private long walk(HashRange range, RangeWalk.Visitor visitor) {
         return walk.slice(
-                range.first(), range.last(), SLICE, EntryPieces.WHOLE_MAX, visitor.within(slots, keyspace.whole()));
+                range.first(), range.last(), SLICE, EntryPieces.WHOLE_MAX, visitor.within(wanted));
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.torc.feed;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.Buffer;
 import dev.torc.store.Keyspace;
-import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.KeySelection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,7 +96,7 @@ final class StripedSource implements AutoCloseable {
     }
 
     private void readAlone(List<HashRange> ranges, RangeSource.Part part) throws IOException, PositionGoneException {
-        try (RangeSource source = new RangeSource(keyspace, SlotSet.ALL, ranges, part)) {
+        try (RangeSource source = new RangeSource(keyspace, KeySelection.ALL, ranges, part)) {
             while (!source.isComplete()) {
                 handOutNext(source);
             }
@@ -156,7 +156,7 @@ final class StripedSource implements AutoCloseable {
         private Buffer spare = new Buffer(keyspace.pages());
 
         Stripe(List<HashRange> ranges) {
-            source = new RangeSource(keyspace, SlotSet.ALL, ranges, RangeSource.Part.MIDDLE);
+            source = new RangeSource(keyspace, KeySelection.ALL, ranges, RangeSource.Part.MIDDLE);
         }
 
         /** Reads the slices of a round. Those of the round before stay valid. */

@@ -2,7 +2,9 @@ package dev.torc.links;
 
 import static dev.torc.links.FollowRequest.number;
 
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxRate limit for the copy in bytes per second, or 0 for none
  * @param rest what the sender has of an interrupted copy
  * @param formats format level of the sender; 1.2.0 sends the lowest among itself and its replicas
+ * @param rules the placement rules of the move's topology, which the receiver may not have read yet
  */
 public record FetchRequest(
         String move,
@@ -26,7 +29,12 @@ public record FetchRequest(
         long targetEpoch,
         long maxRate,
         @Nullable Rest rest,
-        int formats) {
+        int formats,
+        String rules) {
+    public FetchRequest(
+            String move, SlotSet slots, long epoch, long targetEpoch, long maxRate, @Nullable Rest rest, int formats) {
+        this(move, slots, epoch, targetEpoch, maxRate, rest, formats, "");
+    }
     /**
      * The part of an interrupted copy that the sender already has.
      *
@@ -51,6 +59,9 @@ public record FetchRequest(
                 Long.toString(maxRate),
                 "formats",
                 Integer.toString(formats)));
+        if (!rules.isEmpty()) {
+            arguments.addAll(List.of("rules", rules));
+        }
         if (rest != null) {
             arguments.addAll(List.of("place", Long.toString(rest.hash), "position", Long.toString(rest.position)));
         }
@@ -73,7 +84,8 @@ public record FetchRequest(
                     number(named, "target-epoch"),
                     Math.max(0, number(named, "max-rate")),
                     named.containsKey("place") ? new Rest(number(named, "place"), number(named, "position")) : null,
-                    FollowRequest.formats(named));
+                    FollowRequest.formats(named),
+                    Homes.of(WholeDatabases.NONE, named.getOrDefault("rules", "")).text());
         } catch (IllegalArgumentException e) {
             throw new LinkException(String.valueOf(e.getMessage()));
         }

@@ -10,6 +10,7 @@ import dev.torc.links.Connector;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,8 +43,13 @@ public final class MovingSlots implements AutoCloseable {
      * @param move name of the move
      * @param sourceEpoch epoch in which the source's primary leads
      * @param maxRate limit for the copy in bytes per second, or 0 for none
+     * @param rules the placement rules, as {@link Homes#text}. If they change, only the keys that they switch move
      */
-    public record Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate) {}
+    public record Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate, String rules) {
+        public Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate) {
+            this(move, slots, host, port, sourceEpoch, maxRate, "");
+        }
+    }
 
     private final TorcServer torc;
     private final ServerState server;
@@ -106,6 +112,23 @@ public final class MovingSlots implements AutoCloseable {
         return leaving;
     }
 
+    /** Sets the placement rules, as {@link Homes#text}. Must be called before {@link #own} and {@link #show}. */
+    public synchronized void place(String rules) {
+        Homes before = server.keyspace().homes();
+        if (rules.equals(before.text())) {
+            return;
+        }
+        server.keyspace().homes(Homes.of(before.pinned(), rules));
+        SlotSet others = SlotSet.ALL.without(owned);
+        if (!resting && !closed && !others.isEmpty()) { // keys may have left, although no slot has
+            cleaner.startOver();
+            control.submit(() -> {
+                KeyWatch.of(server).forget(SlotSet.ALL);
+                Leases.of(server).forget(server.keyspace(), others);
+            });
+        }
+    }
+
     /**
      * Sets the slots that this shard has, and those that it must fetch, while this server leads it. Keys of all other
      * slots are deleted in the background.
@@ -120,7 +143,7 @@ public final class MovingSlots implements AutoCloseable {
         SlotSet lost = owned.without(slots);
         if (!resting && !lost.isEmpty()) {
             control.submit(() -> {
-                KeyWatch.of(server).forget(server.keyspace().whole().hashSlots(lost));
+                KeyWatch.of(server).forget(server.keyspace().homes().hashSlots(lost));
                 Leases.of(server).forget(server.keyspace(), lost);
             });
         }

@@ -11,6 +11,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -34,6 +35,9 @@ final class SlotCleaner implements AutoCloseable {
 
     /** Slots whose data may be deleted now. */
     private volatile SlotSet foreign = SlotSet.NONE;
+
+    /** Counts the changes of placement rules. Each ends the cleaning that was scheduled before it. */
+    private final AtomicLong placements = new AtomicLong();
 
     /** Slots without any data left. Only the cleaner's thread uses it. */
     private SlotSet clean = SlotSet.NONE;
@@ -60,7 +64,24 @@ final class SlotCleaner implements AutoCloseable {
             clean = clean.without(slots);
             once = once.with(slots);
         });
-        thread.schedule(() -> clean(others), delayMs, TimeUnit.MILLISECONDS);
+        schedule(others);
+    }
+
+    /** Looks through all foreign slots again soon, because placement rules have given keys other homes. */
+    void startOver() {
+        placements.incrementAndGet();
+        thread.execute(() -> clean = SlotSet.NONE);
+        schedule(foreign);
+    }
+
+    private void schedule(SlotSet slots) {
+        long placement = placements.get();
+        Runnable task = () -> {
+            if (placement == placements.get()) {
+                clean(slots, placement);
+            }
+        };
+        thread.schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
     /** Stops all deletion. */
@@ -69,15 +90,15 @@ final class SlotCleaner implements AutoCloseable {
         thread.execute(() -> clean = SlotSet.NONE);
     }
 
-    private void clean(SlotSet slots) {
+    private void clean(SlotSet slots, long placement) {
         SlotSet due = slots.without(clean);
-        try (SlotWriter writer = new SlotWriter(keyspace, log, () -> foreign)) {
+        try (SlotWriter writer = new SlotWriter(keyspace, log, () -> placement == placements.get() ? foreign : SlotSet.NONE)) {
             Set<Integer> misplaced = new TreeSet<>();
-            int setting = keyspace.whole().count();
+            int setting = keyspace.homes().pinned().count();
             long noted = keyspace.notes().numberOf(0, SETTING_NOTE);
             boolean mayHaveChanged = noted == 0 || noted != setting;
-            long deleted = writer.delete(due, (db, slot) -> {
-                boolean stays = mayHaveChanged && isOfOtherSetting(db, slot, slots);
+            long deleted = writer.delete(due, (db, slot, home) -> {
+                boolean stays = mayHaveChanged && isOfOtherSetting(db, slot, home, slots);
                 if (stays) {
                     misplaced.add(db);
                 }
@@ -114,9 +135,10 @@ final class SlotCleaner implements AutoCloseable {
     }
 
     /** Whether a foreign key has not moved away in this process, and another setting would make it this shard's. */
-    private boolean isOfOtherSetting(int db, int hashSlot, SlotSet others) {
+    private boolean isOfOtherSetting(int db, int hashSlot, int home, SlotSet others) {
         return WholeDatabases.canHave(db)
-                && !once.contains(keyspace.whole().home(db, hashSlot))
+                && (placements.get() == 0 || keyspace.homes().pinned().has(db))
+                && !once.contains(home)
                 && !(others.contains(hashSlot) && others.contains(WholeDatabases.homeOf(db)));
     }
 

@@ -25,8 +25,10 @@ import dev.torc.store.Compression;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SsdTier;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.PassingNotes;
@@ -77,6 +79,9 @@ final class SlotFetch implements Runnable {
     private final ClusterRole role;
     private final MovingSlots home;
 
+    /** Whether only some keys of the slots come, and join slots that this shard has, because placement rules change. */
+    private final boolean isOfRules;
+
     /** The source's notes about how far it has heard other regions. */
     private final Set<String> marks = new HashSet<>();
 
@@ -116,6 +121,7 @@ final class SlotFetch implements Runnable {
         this.log = torc.persistence().newLoopLog();
         this.connector = connector;
         this.home = home;
+        this.isOfRules = Homes.of(WholeDatabases.NONE, what.rules()).isChanging();
     }
 
     MovingSlots.Fetch what() {
@@ -184,7 +190,8 @@ final class SlotFetch implements Runnable {
                     targetEpoch,
                     what.maxRate(),
                     rest(),
-                    FormatLevel.CURRENT);
+                    FormatLevel.CURRENT,
+                    what.rules());
             OutputStream out = open.getOutputStream();
             try (Inbox messages = Login.link(open, server, "FETCH", request.arguments())) {
                 while (!stopped) {
@@ -272,7 +279,7 @@ final class SlotFetch implements Runnable {
         marks.clear();
         patterns.clear();
         noteMarks(); // a replica that lags may have only a part of the copy when the slots become this shard's
-        long deleted = to.delete(what.slots(), (_, _) -> true);
+        long deleted = to.delete(what.slots(), (_, _, _) -> true);
         server.log()
                 .info(
                         "Copying slots {}, {}, from {}:{}{}",
@@ -296,7 +303,7 @@ final class SlotFetch implements Runnable {
         SlotWriter to = Objects.requireNonNull(writer);
         switch (change.effect()) {
             // Other slots on this server do not come from the source.
-            case FLUSH -> to.delete(what.slots(), (db, _) -> db == change.db());
+            case FLUSH -> to.delete(what.slots(), (db, _, _) -> db == change.db());
             case SWAP -> throw new IllegalStateException("databases change places in no cluster");
             case NOTE -> note(change);
             // What clients have written here since has a higher number: all shards learn it before the reply.
@@ -326,11 +333,24 @@ final class SlotFetch implements Runnable {
 
     /** Notes here how far the slots' data has heard other regions. The source may be behind this shard. */
     private void noteMarks() {
+        if (isOfRules) {
+            return;
+        }
         SlotSet slots = what.slots();
         SlotSet kept = home.kept();
         SourceMarks own = SourceMarks.of(server);
         Objects.requireNonNull(writer)
                 .note(slots, () -> own.arrive(slots, MarkNotes.read(marks).of(slots), kept));
+    }
+
+    /**
+     * Lowers this shard's marks to the source's, because they speak of the arriving keys too. No mark is raised while
+     * slots are frozen for a change of rules.
+     */
+    private void lowerMarks() {
+        SourceMarks own = SourceMarks.of(server);
+        Objects.requireNonNull(writer)
+                .note(what.slots(), () -> own.lowerTo(MarkNotes.read(marks).of(what.slots())));
     }
 
     private void takeOverPatterns() throws IOException {
@@ -415,8 +435,10 @@ final class SlotFetch implements Runnable {
             throw new LinkException("a hold (expected: changes first, and one hold)");
         }
         noteMarks();
-        takeOverPatterns();
-        Shield.of(server).takeovers().add(what.slots());
+        if (!isOfRules) {
+            takeOverPatterns();
+        }
+        Shield.of(server).takeovers().add(isOfRules ? home.kept() : what.slots());
         held = true;
         home.hold(this);
         torc.awaitLoops(); // then all commands that saw the slots unfrozen have ended
@@ -425,6 +447,14 @@ final class SlotFetch implements Runnable {
             held = false;
             home.release(this);
             throw new IOException("this server was emptied meanwhile, so the copy restarts");
+        }
+        if (isOfRules && (patterns.hasUnfinished() || keyspace.notes().hasPatterns())) {
+            held = false; // a pattern spares keys by home slot, so it cannot follow keys that change theirs
+            home.release(this);
+            throw new IOException("INVALIDATE MATCH has not finished");
+        }
+        if (isOfRules) {
+            lowerMarks();
         }
         long position = Objects.requireNonNull(writer).endPosition();
         while (!isSafe(position)) {

@@ -15,6 +15,8 @@ import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.store.Keyspace;
 import dev.torc.store.RangeWalk;
+import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.KeySelection;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.notes.Notes;
 import java.io.IOException;
@@ -40,7 +42,7 @@ final class SlotSender implements AutoCloseable {
     private final Keyspace keyspace;
     private final Journal journal;
     private final EpochTable epochs;
-    private final SlotSet slots;
+    private final KeySelection moving;
     private final Outbox out;
     private final Buffer changes;
     private final Buffer body;
@@ -60,7 +62,8 @@ final class SlotSender implements AutoCloseable {
         this.keyspace = keyspace;
         this.journal = journal;
         this.epochs = journal.epochs();
-        this.slots = move.request.slots();
+        Homes homes = Homes.of(keyspace.homes().pinned(), move.request.rules());
+        this.moving = homes.isChanging() ? homes.selectSwitched() : homes.select(move.request.slots());
         this.out = move.out;
         this.changes = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
@@ -69,7 +72,7 @@ final class SlotSender implements AutoCloseable {
     void run() throws IOException, PositionGoneException {
         Rest rest = move.request.rest();
         boolean resumes = rest != null && Feed.canBeginAt(journal, rest.position());
-        SlotSet walked = keyspace.whole().hashSlots(slots);
+        SlotSet walked = moving.hashSlots();
         List<HashRange> ranges = rest != null && resumes ? HashRange.after(rest.hash(), walked) : HashRange.of(walked);
         long keys = count(ranges);
         try (Feed feed = new Feed(journal, rest != null && resumes ? rest.position() : journal.endIfOpen())) {
@@ -110,7 +113,7 @@ final class SlotSender implements AutoCloseable {
             found[0]++;
             found[1] += keyspace.partitionOf(hash).memory().plainBytes(record);
         };
-        HashRange.visit(keyspace, ranges, () -> true, counter.within(slots, keyspace.whole()));
+        HashRange.visit(keyspace, ranges, () -> true, counter.within(moving));
         move.totalBytes = found[1];
         return found[0];
     }
@@ -119,7 +122,7 @@ final class SlotSender implements AutoCloseable {
 
     private void copy(List<HashRange> ranges, Feed feed) throws IOException, PositionGoneException {
         CopyRate rate = new CopyRate(move.request.maxRate());
-        feed.copy(keyspace, slots, ranges, changesOf(feed), (slice, keys) -> {
+        feed.copy(keyspace, moving, ranges, changesOf(feed), (slice, keys) -> {
             if (changes.length() > Changes.HEADER || position != toldPosition) {
                 sendChanges(); // this also sends the slice's position, from which the copy may have to continue
             }
@@ -137,7 +140,7 @@ final class SlotSender implements AutoCloseable {
 
     private Feed.Frames changesOf(Feed feed) {
         return (frame, _, _, next) -> {
-            feed.select(frame, slots, keyspace.whole(), _ -> true, changes);
+            feed.select(frame, moving, _ -> true, changes);
             position = next;
             if (changes.length() >= Feed.MESSAGE) {
                 sendChanges();

@@ -30,7 +30,7 @@ final class SlotWriter implements AutoCloseable {
     /** Chooses among the keys that are to be deleted. */
     @FunctionalInterface
     interface Choice {
-        boolean takes(int db, int hashSlot);
+        boolean takes(int db, int hashSlot, int home);
     }
 
     private final Keyspace keyspace;
@@ -68,7 +68,7 @@ final class SlotWriter implements AutoCloseable {
                 if (change.effect() == Change.Effect.EDIT) {
                     partition.letOthersIn(); // the pieces of a large collection follow each other closely
                 }
-                if (!log.isOn() || !slots.get().contains(keyspace.whole().home(change.db(), change.slot()))) {
+                if (!log.isOn() || !slots.get().contains(keyspace.homes().of(change.db(), key))) {
                     throw new CancellationException("slot " + change.slot() + " is not fetched any more");
                 }
                 // This must be checked under the lock, because the journal's memory is only freed after all partitions
@@ -109,9 +109,9 @@ final class SlotWriter implements AutoCloseable {
 
     /** Deletes the chosen keys of these home slots, as far as they may be changed. Returns their number. */
     long delete(SlotSet which, Choice choice) {
-        Choice chosen = (db, slot) -> which.contains(keyspace.whole().home(db, slot)) && choice.takes(db, slot);
+        Choice chosen = (db, slot, home) -> which.contains(home) && choice.takes(db, slot, home);
         long[] deleted = new long[1];
-        keyspace.whole().hashSlots(which).forEachRange((first, last) -> {
+        keyspace.homes().hashSlots(which).forEachRange((first, last) -> {
             long end = SlotSet.lastHash(last);
             long next = SlotSet.firstHash(first);
             long done;
@@ -148,10 +148,11 @@ final class SlotWriter implements AutoCloseable {
         SlotSet allowed = log.isOn() ? slots.get() : SlotSet.NONE;
         names.clear();
         return walk.slice(from, end, SLICE, (int) SLICE, (db, hash, record) -> {
+            long layout = Record.layout(record);
+            int length = Record.keyLength(layout);
             int slot = Hasher.slot(hash);
-            if (allowed.contains(keyspace.whole().home(db, slot)) && choice.takes(db, slot)) {
-                long layout = Record.layout(record);
-                int length = Record.keyLength(layout);
+            int home = keyspace.homes().of(db, slot, Record.keyAddress(record, layout), length);
+            if (allowed.contains(home) && choice.takes(db, slot, home)) {
                 names.appendLong((long) db << 32 | length);
                 names.append(Record.keyAddress(record, layout), length);
             }

@@ -37,6 +37,10 @@ final class SourcePatterns {
         past.clear();
     }
 
+    boolean hasUnfinished() {
+        return !unfinished.byPattern().isEmpty();
+    }
+
     boolean isEmpty() {
         return unfinished.byPattern().isEmpty() && past.isEmpty();
     }

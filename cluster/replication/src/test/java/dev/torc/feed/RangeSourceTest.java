@@ -11,6 +11,7 @@ import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.values.opaque.Patch;
@@ -29,7 +30,7 @@ class RangeSourceTest {
                 Buffer slice = new Buffer(pages)) {
             Keyspace keyspace = new Keyspace(16, 1, pages, () -> 7, 0);
             List<Boolean> marksMayChange = new ArrayList<>();
-            try (RangeSource source = new RangeSource(keyspace, slots, HashRange.of(slots))) {
+            try (RangeSource source = new RangeSource(keyspace, Homes.NONE.select(slots), HashRange.of(slots))) {
                 for (int i = 0; i < 2; i++) {
                     source.next(slice, () -> {
                         marksMayChange.add(isFree(keyspace.partition(0)));
@@ -59,7 +60,7 @@ class RangeSourceTest {
                 store(from, key, Record.FIRST_OPAQUE, 3 * EntryPieces.WHOLE_MAX);
                 from.sink(change -> ChangeReplay.applyLocked(to, change, new Key(), 0));
                 from.unlockAll();
-                try (RangeSource source = new RangeSource(from, slots, HashRange.of(slots))) {
+                try (RangeSource source = new RangeSource(from, Homes.NONE.select(slots), HashRange.of(slots))) {
                     while (!source.isComplete()) {
                         slice.clear();
                         source.next(slice, () -> 0);

@@ -9,6 +9,7 @@ import dev.torc.feed.RangeTarget;
 import dev.torc.journal.Journal;
 import dev.torc.peers.Large;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.KeySelection;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,7 +111,7 @@ class FeedTest {
                 };
                 feed.copy(
                         keyspace,
-                        SlotSet.ALL,
+                        KeySelection.ALL,
                         HashRange.of(SlotSet.range(slot, slot)),
                         frames,
                         (slice, _) -> copy.slice(slice.address(), slice.length(), 0));

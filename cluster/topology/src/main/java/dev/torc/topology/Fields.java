@@ -10,6 +10,7 @@ final class Fields {
     private static final String NONE = "-";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9:][A-Za-z0-9_.:%-]{0,254}");
+    private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
     private static final int LIST_MAX = 64;
 
     private final String what;
@@ -80,6 +81,10 @@ final class Fields {
 
     String name(String name) {
         return checked(what + ": " + name, text(name), NAME);
+    }
+
+    String printable(String name) {
+        return checked(what + ": " + name, text(name), PRINTABLE);
     }
 
     String host() {

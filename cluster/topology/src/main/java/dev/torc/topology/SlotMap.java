@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +27,20 @@ final class SlotMap {
 
     private final long maxRate;
     private final List<Move> moves;
+    private final String rules;
+    private final @Nullable RuleChange change;
 
     /**
      * @param goal null: every slot stays where it is
      * @param maxRate of each new move
      */
     SlotMap(short[] owners, short @Nullable [] goal, long maxRate, List<Move> moves) {
+        this(owners, goal, maxRate, moves, "", null);
+    }
+
+    SlotMap(short[] owners, short @Nullable [] goal, long maxRate, List<Move> moves, String rules, @Nullable RuleChange change) {
+        this.change = change;
+        this.rules = rules;
         this.owners = owners;
         this.goal = goal == null ? owners : goal;
         this.isAtGoal = Arrays.equals(owners, this.goal);
@@ -78,11 +87,27 @@ final class SlotMap {
         return moves;
     }
 
+    String rules() {
+        return rules;
+    }
+
+    @Nullable RuleChange change() {
+        return change;
+    }
+
+    /** Withdraws the step of an earlier change, and ends a change that has nothing left to switch. */
+    SlotMap withRules(String text, @Nullable RuleChange next) {
+        List<Move> kept = moves.stream().filter(move -> !move.isOfRules()).toList();
+        return next != null && next.remaining().isEmpty()
+                ? new SlotMap(owners, goal, maxRate, kept, next.next(), null)
+                : new SlotMap(owners, goal, maxRate, kept, text, next);
+    }
+
     /** Returns the map with a new goal. Moves that it does not need are withdrawn. */
     SlotMap withGoal(short[] newGoal, long newMaxRate, List<Shard> shards) {
         List<Move> kept =
-                moves.stream().filter(move -> leadsTo(newGoal, move, shards)).toList();
-        return new SlotMap(owners, newGoal, newMaxRate, kept);
+                moves.stream().filter(move -> move.isOfRules() || leadsTo(newGoal, move, shards)).toList();
+        return new SlotMap(owners, newGoal, newMaxRate, kept, rules, change);
     }
 
     private static boolean leadsTo(short[] goal, Move move, List<Shard> shards) {
@@ -99,12 +124,12 @@ final class SlotMap {
     SlotMap with(Move move) {
         List<Move> more = new ArrayList<>(moves);
         more.add(move);
-        return new SlotMap(owners, goal, maxRate, more);
+        return new SlotMap(owners, goal, maxRate, more, rules, change);
     }
 
     SlotMap without(Move move) {
         List<Move> fewer = moves.stream().filter(other -> !other.equals(move)).toList();
-        return new SlotMap(owners, goal, maxRate, fewer);
+        return new SlotMap(owners, goal, maxRate, fewer, rules, change);
     }
 
     /** Returns the map after a move. The target owns the slots then. */
@@ -113,12 +138,12 @@ final class SlotMap {
         for (SlotRange range : move.slots()) {
             Arrays.fill(next, range.first(), range.last() + 1, (short) target);
         }
-        return new SlotMap(next, goal, maxRate, without(move).moves);
+        return new SlotMap(next, goal, maxRate, without(move).moves, rules, change);
     }
 
     /** Returns the map after a shard without slots has left the list of shards. */
     SlotMap withoutShard(int index) {
-        return new SlotMap(shifted(owners, index), shifted(goal, index), maxRate, moves);
+        return new SlotMap(shifted(owners, index), shifted(goal, index), maxRate, moves, rules, change);
     }
 
     private static short[] shifted(short[] numbers, int removed) {
@@ -135,12 +160,13 @@ final class SlotMap {
         check("the goal of a slot", goal, shards);
         require(moves.size() <= MAX_MOVES, moves.size() + " moves (expected: up to " + MAX_MOVES + ")");
         for (Move move : moves) {
+            require(!move.isOfRules() || change != null, "move " + move.id() + " without a change of rules");
             int from = index(shards, move.from());
             int to = index(shards, move.to());
             require(from >= 0 && to >= 0 && from != to, "move " + move.id() + " between unknown shards");
             for (SlotRange range : move.slots()) {
                 for (int slot = range.first(); slot <= range.last(); slot++) {
-                    if (owners[slot] != from || goal[slot] != to) {
+                    if (owners[slot] != from || goal[slot] != to && !move.isOfRules()) {
                         throw new MalformedException("topology: move " + move.id() + " of slot " + slot);
                     }
                 }
@@ -182,7 +208,9 @@ final class SlotMap {
                 && Arrays.equals(owners, that.owners)
                 && Arrays.equals(goal, that.goal)
                 && maxRate == that.maxRate
-                && moves.equals(that.moves);
+                && moves.equals(that.moves)
+                && rules.equals(that.rules)
+                && Objects.equals(change, that.change);
     }
 
     @Override

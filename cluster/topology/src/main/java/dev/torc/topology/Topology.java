@@ -2,6 +2,7 @@ package dev.torc.topology;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -219,7 +220,8 @@ public final class Topology {
 
     /** Returns the next topology, with other shards and owners of slots. */
     public Topology with(List<Shard> newShards, int[] newOwners) {
-        return checked(epoch + 1, nodes.values(), newShards, marks, new SlotMap(narrow(newOwners), null, 0, List.of()));
+        SlotMap next = new SlotMap(narrow(newOwners), null, 0, List.of(), slots.rules(), slots.change());
+        return checked(epoch + 1, nodes.values(), newShards, marks, next);
     }
 
     /** Returns the next topology, with a new shard that has no slots yet. */
@@ -279,9 +281,66 @@ public final class Topology {
         return withSlots(slots.without(move));
     }
 
-    /** Returns the next topology after a move. The target owns the slots. */
+    /** Returns the next topology after a move. The target owns the slots, or the keys of a step. */
     public Topology moved(Move move) {
+        if (move.isOfRules()) {
+            return switched(switchedBy(move));
+        }
         return withSlots(slots.moved(move, SlotMap.index(shards, move.to())));
+    }
+
+    /** Returns the placement rules, as ASCII text without spaces that only nodes and proxies interpret. */
+    public String rules() {
+        return slots.rules();
+    }
+
+    /** Returns the next topology, with other placement rules. No key may change its shard by that. */
+    public Topology withRules(String rules) {
+        return withRules(rules, null);
+    }
+
+    /** Returns the next topology, with placement rules and their change. A running step of a change is withdrawn. */
+    public Topology withRules(String rules, @Nullable RuleChange change) {
+        return withSlots(slots.withRules(rules, change));
+    }
+
+    /** Returns the change of {@link #rules} that is under way, or null. */
+    public @Nullable RuleChange ruleChange() {
+        return slots.change();
+    }
+
+    /** Returns the text that decides the home slots of keys: the rules, and how far they are changed. */
+    public String placement() {
+        return ruleChange() instanceof RuleChange change ? change.text(rules(), change.switched()) : rules();
+    }
+
+    /**
+     * Returns the text that selects the keys of a move. For a step of a change of rules, only its own slots are
+     * switched in it.
+     */
+    public String placementOf(Move move) {
+        return move.isOfRules() ? requireChange().text(rules(), switchedBy(move)) : rules();
+    }
+
+    /** Returns the next topology, in which keys follow the next rules if their other slot is one of these. */
+    public Topology switched(List<SlotRange> more) {
+        return withRules(rules(), requireChange().with(more));
+    }
+
+    /** Returns the next topology, in which the change of rules runs backwards. */
+    public Topology withRuleChangeReversed() {
+        return withRules(requireChange().next(), requireChange().reversed(rules()));
+    }
+
+    private RuleChange requireChange() {
+        return Objects.requireNonNull(ruleChange());
+    }
+
+    private List<SlotRange> switchedBy(Move move) {
+        RuleChange change = requireChange();
+        BitSet remaining = change.remaining();
+        int other = SlotMap.index(shards, change.gathers() ? move.from() : move.to());
+        return runs(slot -> owner(slot) == other && remaining.get(slot));
     }
 
     private Topology withSlots(SlotMap next) {

@@ -28,7 +28,7 @@ public final class TopologyFormat {
 
     public static byte[] encode(Topology topology) {
         StringBuilder text = new StringBuilder(4096);
-        text.append("torc-topology ").append(topology.replaced().isEmpty() ? 2 : 3);
+        text.append("torc-topology ").append(!topology.placement().isEmpty() ? 4 : topology.replaced().isEmpty() ? 2 : 3);
         text.append(' ').append(topology.epoch()).append('\n');
         topology.nodes().stream()
                 .sorted(Comparator.comparing(Node::id))
@@ -46,10 +46,15 @@ public final class TopologyFormat {
         SlotMap slots = topology.slotMap();
         for (Move move : slots.moves()) {
             text.append(Fields.line("move", move.id(), move.from(), move.to(), move.maxRate()));
-            move.slots()
-                    .forEach(range ->
-                            text.append(' ').append(range.first()).append('-').append(range.last()));
-            text.append('\n');
+            writeRanges(move.slots(), text);
+        }
+        if (!slots.rules().isEmpty()) {
+            text.append("rules ").append(slots.rules()).append('\n');
+        }
+        if (slots.change() instanceof RuleChange change) {
+            String direction = change.gathers() ? "gather" : "scatter";
+            text.append(Fields.line(direction, change.pivot(), Fields.written(change.next())));
+            writeRanges(change.switched(), text);
         }
         if (!slots.isAtGoal()) {
             if (slots.maxRate() > 0) {
@@ -64,6 +69,12 @@ public final class TopologyFormat {
                     "topology of " + bytes.length + " bytes (expected: up to " + MAX_BYTES + ")");
         }
         return Packed.pack(bytes);
+    }
+
+    private static void writeRanges(List<SlotRange> ranges, StringBuilder text) {
+        ranges.forEach(
+                range -> text.append(' ').append(range.first()).append('-').append(range.last()));
+        text.append('\n');
     }
 
     private static void writeNodes(String mark, Collection<String> nodes, StringBuilder text) {
@@ -87,10 +98,10 @@ public final class TopologyFormat {
             throw new MalformedException("topology of " + value.length + " bytes (expected: up to " + MAX_BYTES + ")");
         }
         String[] lines = new String(Packed.unpack(value, MAX_BYTES), StandardCharsets.US_ASCII)
-                .split("\n", 4 * MAX_NODES + MAX_SHARDS + SlotMap.MAX_MOVES + 4);
+                .split("\n", 4 * MAX_NODES + MAX_SHARDS + SlotMap.MAX_MOVES + 8);
         Fields head = new Fields("topology", lines[0]);
         head.literal("torc-topology");
-        head.number("format version", 1, 3);
+        head.number("format version", 1, 4);
         long epoch = head.number("epoch", 0, Long.MAX_VALUE);
         head.end();
 
@@ -102,6 +113,8 @@ public final class TopologyFormat {
         List<Move> moves = new ArrayList<>();
         short[] goal = null;
         long maxRate = 0;
+        String rules = "";
+        RuleChange change = null;
         for (int number = 1; number < lines.length; number++) {
             Fields line = new Fields("topology, line " + (number + 1), lines[number]);
             switch (line.text("kind")) {
@@ -111,6 +124,9 @@ public final class TopologyFormat {
                 case "joining" -> joining.add(line.end(line.name("node")));
                 case "replaced" -> replaced.add(line.end(line.name("node")));
                 case "rate" -> maxRate = line.end(line.number("rate", 1, Long.MAX_VALUE));
+                case "rules" -> rules = line.end(line.printable("rules"));
+                case "gather" -> change = change(line, true);
+                case "scatter" -> change = change(line, false);
                 case "move" -> moves.add(move(line));
                 case "goal" -> {
                     if (goal != null) {
@@ -127,7 +143,7 @@ public final class TopologyFormat {
                             nodes,
                             shards,
                             new Marks(drained, joining, replaced),
-                            new SlotMap(slots(line), goal, maxRate, moves));
+                            new SlotMap(slots(line), goal, maxRate, moves, rules, change));
                 }
                 default -> throw new MalformedException("topology, line " + (number + 1) + ": unknown kind");
             }
@@ -154,17 +170,27 @@ public final class TopologyFormat {
         String from = line.name("source");
         String to = line.name("target");
         long maxRate = line.number("rate", 0, Long.MAX_VALUE);
+        return new Move(id, ranges("topology, move " + id, line), from, to, maxRate);
+    }
+
+    private static RuleChange change(Fields line, boolean gathers) {
+        int pivot = (int) line.number("pivot", 0, Topology.SLOTS - 1);
+        String next = line.printable("rules");
+        return new RuleChange(next.equals("-") ? "" : next, pivot, gathers, ranges("topology, change of rules", line));
+    }
+
+    private static List<SlotRange> ranges(String what, Fields line) {
         List<SlotRange> slots = new ArrayList<>();
         int next = 0;
         while (line.hasMore()) {
-            Fields ends = parts("topology, move " + id, line.text("slots"), '-');
+            Fields ends = parts(what, line.text("slots"), '-');
             int first = (int) ends.number("first slot", next, Topology.SLOTS - 1);
             int last = (int) ends.number("last slot", first, Topology.SLOTS - 1);
             ends.end();
             slots.add(new SlotRange(first, last));
             next = last + 1;
         }
-        return new Move(id, slots, from, to, maxRate);
+        return slots;
     }
 
     /** Opens the two numbers beside a separator, as in {@code 5-9}. */

@@ -82,7 +82,7 @@ class TopologyFormatTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "torc-topology 2 | torc-topology 4 | topology: format version '4' (expected: 1 to 3)",
+                "torc-topology 2 | torc-topology 5 | topology: format version '5' (expected: 1 to 4)",
                 "10.0.0.2 6379 | 10.0.0.2 99999 | topology, line 3: port '99999' (expected: 0 to 65535)",
                 "n1 n2 served | n1 n9 served | topology: shard shard-1 has the unknown node n9",
                 "n1 n2 served | n1 n3 served | topology: node n3 in two places",

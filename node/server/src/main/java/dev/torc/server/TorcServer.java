@@ -27,6 +27,7 @@ import dev.torc.storage.FileStorage;
 import dev.torc.storage.Storage;
 import dev.torc.store.Compression;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.text.TextFile;
 import dev.torc.transport.EventLoop;
@@ -185,7 +186,7 @@ public final class TorcServer implements AutoCloseable {
         WholeDatabases whole = new WholeDatabases(settings.cluster.wholeDatabases.intValue());
         databases = Math.max(databases, whole.databases());
         Keyspace keyspace = new Keyspace(partitions, databases, pages, seeds::nextLong, world.wallMs());
-        keyspace.whole(whole);
+        keyspace.homes(Homes.of(whole, ""));
         this.state = new ServerState(keyspace, commands.renamed(settings.renamedCommands()), settings, world, LOG);
         NetworkMemory.Budget network = new NetworkMemory.Budget(settings.network.networkMemory.longValue());
         ClientEviction eviction = new ClientEviction(state, network);

@@ -202,7 +202,7 @@ final class SimulatedServer implements AutoCloseable {
     void copy(SlotSet slots, Keyspace target, Consumer<Change> to) {
         RangeTarget copy = new RangeTarget(target, keyspace.hasher().seed(), (change, _) -> to.accept(change));
         try (Feed feed = new Feed(journal, journal.endPosition())) {
-            feed.copy(keyspace, slots, HashRange.of(slots), (_, _, _, _) -> {}, (slice, _) -> {
+            feed.copy(keyspace, keyspace.homes().select(slots), HashRange.of(slots), (_, _, _, _) -> {}, (slice, _) -> {
                 try {
                     copy.slice(slice.address(), slice.length(), commands.nowMs());
                 } catch (BadFrameException e) {

@@ -6,10 +6,11 @@ import dev.torc.memory.PageHeap;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.curve.CurveSampler;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.TagHash;
-import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.lock.LongWait;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.NotesEditor;
@@ -79,7 +80,7 @@ public final class Keyspace {
     private volatile boolean compressesWhenFull;
     private Compression.Host compressionHost = Compression.Host.NONE;
     private volatile @Nullable SlotSet keptSlots;
-    private WholeDatabases whole = WholeDatabases.NONE;
+    private volatile Homes homes = Homes.NONE;
 
     /** Written only with all partitions locked. */
     private volatile int swaps;
@@ -119,14 +120,21 @@ public final class Keyspace {
         return databases;
     }
 
-    /** Returns the databases whose keys stay on one shard of a cluster. */
-    public WholeDatabases whole() {
-        return whole;
+    /** Returns the home slots of keys, by the newest placement rules that this server knows. */
+    public Homes homes() {
+        return homes;
     }
 
-    /** Set once, before other threads use the keyspace. */
-    public void whole(WholeDatabases to) {
-        whole = to;
+    public void homes(Homes to) {
+        homes = to;
+    }
+
+    /** Returns the home slot of a record's key. */
+    public int homeOf(int db, long record) {
+        long layout = Record.layout(record);
+        long key = Record.keyAddress(record, layout);
+        int length = Record.keyLength(layout);
+        return homes.of(db, Slots.of(key, length), key, length);
     }
 
     /**
@@ -440,7 +448,7 @@ public final class Keyspace {
         tellIndexesOfReplaced(db);
         ChangeSink to = sink;
         // A replica that does not have the whole databases yet would refuse the effect, and lose its link.
-        if (to != null && (hadKeys || !whole.has(db))) {
+        if (to != null && (hadKeys || !homes.pinned().has(db))) {
             to.changed(new Change().begin(Change.Effect.FLUSH, Cause.COMMAND, outer(db), 0));
         }
     }
@@ -785,7 +793,7 @@ public final class Keyspace {
     /** Returns whether the record's home slot allows expiry and eviction. */
     boolean mayDelete(int db, long record) {
         SlotSet kept = keptSlots;
-        return kept == null || !kept.contains(whole.home(outer(db), Hasher.slot(Record.hash(record, hasher))));
+        return kept == null || !kept.contains(homeOf(outer(db), record));
     }
 
     /** Returns whether a key must not be deleted now, for example on a replica or while its slot arrives. */

@@ -1,9 +1,10 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.WholeDatabases;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -136,25 +137,21 @@ public final class KeyspaceWalks {
     }
 
     /**
-     * Visits the live records of one home slot ({@link WholeDatabases}) in a database. A key that exists all the time
+     * Visits the live records of one home slot ({@link Homes}) in a database. A key that exists all the time
      * is visited exactly once. Takes the locks.
      */
     public void forEachInSlot(int db, int slot, long nowMs, Visitor visitor) {
-        if (keyspace.whole().has(db)) {
-            if (slot == WholeDatabases.homeOf(db)) {
-                forEach(db, nowMs, visitor);
-            }
-            return;
-        }
-        long from = SlotSet.firstHash(slot);
-        long end = SlotSet.firstHash(slot + 1);
+        Homes homes = keyspace.homes();
         Visitor inSlot = record -> {
-            long layout = Record.layout(record);
-            if (Slots.of(Record.keyAddress(record, layout), Record.keyLength(layout)) == slot) {
+            if (keyspace.homeOf(db, record) == slot) {
                 visitor.visit(record);
             }
         };
-        walk(db, from, end, nowMs, inSlot, visitor::hasEnough);
+        if (Arrays.binarySearch(homes.slotsOfRules(db), slot) >= 0) {
+            walk(db, 0, 0, nowMs, inSlot, visitor::hasEnough);
+        } else if (!homes.isWhole(db)) {
+            walk(db, SlotSet.firstHash(slot), SlotSet.firstHash(slot + 1), nowMs, inSlot, visitor::hasEnough);
+        }
     }
 
     /** Returns the bytes of the live entries of a home slot in all databases. Takes the locks. */

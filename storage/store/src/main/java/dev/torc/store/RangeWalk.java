@@ -2,8 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.hashing.Hasher;
-import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.store.hashing.KeySelection;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +46,11 @@ public final class RangeWalk {
     public interface Visitor {
         void visit(int db, long hash, long record);
 
-        /** Returns a visitor that passes on only the keys of some home slots. */
-        default Visitor within(SlotSet slots, WholeDatabases whole) {
+        /** Returns a visitor that passes on only the selected keys. */
+        default Visitor within(KeySelection keys) {
             return (db, hash, record) -> {
-                if (slots.contains(whole.home(db, Hasher.slot(hash)))) {
+                long layout = Record.layout(record);
+                if (keys.has(db, Hasher.slot(hash), Record.keyAddress(record, layout), Record.keyLength(layout))) {
                     visit(db, hash, record);
                 }
             };

@@ -2,15 +2,16 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.WholeDatabases;
 
 /**
- * Counts the keys of home slots ({@link WholeDatabases}) from the index alone, so no write pays for the count.
+ * Counts the keys of home slots ({@link Homes}) from the index alone, so no write pays for the count.
  *
  * <p>A segment that lies within one slot has its count in its header. A segment that spans several slots has each
- * entry's slot in its prefix and the entry's tag, and a database has at most 8,192 such segments. No record is read.
+ * entry's slot in its prefix and the entry's tag, and a database has at most 8,192 such segments. No record is read,
+ * except in a database with placement rules for some of its keys.
  */
 public final class SlotCounts {
     private static final int SEGMENTS_AT_ONCE = 16;
@@ -31,8 +32,13 @@ public final class SlotCounts {
     public static long[] of(Keyspace keyspace, int first, int last) {
         SlotCounts slots = new SlotCounts(first, last);
         for (int db = 0; db < keyspace.databases(); db++) {
-            if (keyspace.whole().has(db)) {
-                slots.counts[WholeDatabases.homeOf(db)] += keyspace.size(db);
+            Homes homes = keyspace.homes();
+            if (homes.isWhole(db)) {
+                slots.counts[homes.ofWhole(db)] += keyspace.size(db);
+                continue;
+            }
+            if (homes.hasRules(db)) {
+                slots.addByName(keyspace, db);
                 continue;
             }
             int end = keyspace.partitionOf(SlotSet.firstHash(last)).number();
@@ -43,6 +49,10 @@ public final class SlotCounts {
             }
         }
         return slots.counts;
+    }
+
+    private void addByName(Keyspace keyspace, int db) {
+        keyspace.walks().forEach(db, 0, record -> counts[keyspace.homeOf(db, record)]++);
     }
 
     private void addPartition(Partition partition, int db) {

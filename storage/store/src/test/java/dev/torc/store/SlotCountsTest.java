@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
 import java.util.Arrays;
@@ -12,10 +13,7 @@ class SlotCountsTest {
 
     private void set(StoreFixture store, int db, String name) {
         store.set(db, StoreFixture.bytes(name), new byte[1], Record.NEVER, 0);
-        expected[
-                store.keyspace
-                        .whole()
-                        .home(db, store.key(StoreFixture.bytes(name)).slot())]++;
+        expected[store.keyspace.homes().ofLatin1(db, name)]++;
     }
 
     @Test
@@ -39,7 +37,7 @@ class SlotCountsTest {
     @Test
     void aWholeDatabaseCountsAndIsWalkedAtItsHomeSlot() {
         try (StoreFixture store = new StoreFixture(1, 17)) {
-            store.keyspace.whole(new WholeDatabases(1));
+            store.keyspace.homes(Homes.of(new WholeDatabases(1), ""));
             for (int i = 0; i < 200; i++) {
                 set(store, i % 2 * 16, "key:" + i);
             }

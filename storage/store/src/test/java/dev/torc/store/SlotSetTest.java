@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.WholeDatabases;
 import java.util.SplittableRandom;
@@ -85,7 +86,7 @@ class SlotSetTest {
         SplittableRandom random = new SplittableRandom(1);
         try (StoreFixture store = new StoreFixture(1, 17)) {
             Keyspace keyspace = store.keyspace;
-            keyspace.whole(new WholeDatabases(1));
+            keyspace.homes(Homes.of(new WholeDatabases(1), ""));
             keyspace.keepSlots(SlotSet.range(WholeDatabases.homeOf(16), WholeDatabases.homeOf(16)));
             for (int i = 0; i < 200; i++) {
                 store.set(

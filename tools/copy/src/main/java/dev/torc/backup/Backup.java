@@ -10,8 +10,8 @@ import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.storage.WholeFile;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import dev.torc.text.Digests;
@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -46,7 +47,10 @@ public final class Backup {
     private final AtomicLong keys = new AtomicLong();
     private final AtomicLong saved = new AtomicLong();
     private final Set<String> omissions = new ConcurrentSkipListSet<>();
-    private volatile WholeDatabases whole = WholeDatabases.NONE;
+    private volatile Homes homes = Homes.NONE;
+
+    /** The placement rules that each source had before and after it was saved. */
+    private final Set<String> placements = ConcurrentHashMap.newKeySet();
 
     /**
      * @param wantsDumps whether servers with a feed are saved as dumps too
@@ -76,7 +80,17 @@ public final class Backup {
             if (!slots(sources.now()).equals(slots(first))) {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }
-            Manifest manifest = new Manifest(cluster, Instant.now(), files, whole);
+            if (first.size() > 1) {
+                for (Source source : first) {
+                    try (NodeClient client = access.connect(source.node())) {
+                        noteHomes(client);
+                    }
+                }
+                if (placements.size() > 1) {
+                    throw new IOException("placement rules have changed meanwhile: try again");
+                }
+            }
+            Manifest manifest = new Manifest(cluster, Instant.now(), files, homes);
             manifest.readAll(
                             folder,
                             progress,
@@ -101,6 +115,7 @@ public final class Backup {
     private Manifest.Entry save(Source source) throws IOException {
         try (NodeClient client = access.connect(source.node())) {
             SavedSettings settings = SavedSettings.of(client, omissions::add);
+            noteHomes(client);
             if (!wantsDumps) {
                 try {
                     FeedReader feed = FeedReader.open(client, null);
@@ -120,20 +135,20 @@ public final class Backup {
                 omissions.add("Not saved: cluster-wide settings, which a dump cannot hold: "
                         + String.join(", ", settings.values().keySet()));
             }
-            noteWholeDatabases(client);
             long length = client.snapshot();
             return save(source, Manifest.DUMP, out -> copyDump(client, length, out));
         }
     }
 
     /** A dump also has keys that are moving, so a restore must know which slot each key belongs to. */
-    private void noteWholeDatabases(NodeClient client) throws IOException {
+    private void noteHomes(NodeClient client) throws IOException {
         RespValue reply = client.attempt("CLUSTER", "SLOTS");
-        WholeDatabases told = reply.isError() ? WholeDatabases.NONE : SlotMap.wholeDatabases(reply);
-        if (told.count() > 0) {
-            whole = told;
+        Homes told = reply.isError() ? Homes.NONE : SlotMap.homes(reply);
+        placements.add(told.text());
+        if (!told.equals(Homes.NONE)) {
+            homes = told;
         } else if (reply.isError() && reply.text().startsWith("NOPERM")) {
-            omissions.add("Not known: whether the cluster has pinned databases. If so, a restore loses their keys"
+            omissions.add("Not known: whether the cluster has pinned databases or placement rules. If so, a restore loses their keys"
                     + " (expected: a user who may run CLUSTER SLOTS)");
         }
     }

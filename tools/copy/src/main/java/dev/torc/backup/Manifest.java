@@ -3,6 +3,7 @@ package dev.torc.backup;
 import dev.torc.copy.DatabaseKey;
 import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
@@ -28,9 +29,9 @@ import java.util.function.LongConsumer;
  * file shard-1.entries 123456 SHA-256 0-5460,9000
  * </pre>
  *
- * @param whole the cluster's whole databases, if the backup has dumps
+ * @param homes the cluster's pinned databases and placement rules
  */
-record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases whole) {
+record Manifest(String cluster, Instant taken, List<Entry> files, Homes homes) {
     static final String NAME = "MANIFEST";
 
     /** The endings of a file of entries and of a dump. */
@@ -38,12 +39,17 @@ record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases
 
     static final String DUMP = ".rdb";
 
-    private static final String FIRST = "torc-backup 2";
+    private static final String FIRST = "torc-backup 3";
+
+    /** Version 2 has no placement rules. A backup without any keeps this version, so that 1.2.0 can restore it. */
+    private static final String FIRST_WITHOUT_RULES = "torc-backup 2";
 
     /** Version 1 has dumps alone. Such a backup keeps this version, so that releases can restore it. */
     private static final String FIRST_OF_DUMPS = "torc-backup 1";
 
     private static final String WHOLE = WholeDatabases.FIELD + " ";
+
+    private static final String RULES = Homes.FIELD + " ";
 
     /** Enough for 10,000 shards with scattered slots. */
     private static final int BYTES_MAX = 1 << 24;
@@ -66,13 +72,13 @@ record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases
                 "",
                 Instant.EPOCH,
                 List.of(new Entry(dump.name(), dump.bytes(), "", SlotSet.ALL)),
-                new WholeDatabases(0));
+                Homes.NONE);
     }
 
     /** Whether a key in a file was its shard's. If not, another file has the key. */
     boolean counts(DatabaseKey key, Entry file) {
         // A feed shows only its shard's keys, so a file of entries needs no word about whole databases.
-        return !file.isDump() && WholeDatabases.canHave(key.database()) || file.slots.contains(key.home(whole));
+        return !file.isDump() && WholeDatabases.canHave(key.database()) || file.slots.contains(key.home(homes));
     }
 
     /** Reads a shard's file, and tells {@code passed} the number of bytes read, piece by piece. */
@@ -97,10 +103,14 @@ record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases
     }
 
     void write(ObjectStore folder) throws IOException {
-        String first = files.stream().allMatch(Entry::isDump) && whole.count() == 0 ? FIRST_OF_DUMPS : FIRST;
+        String newest = homes.text().isEmpty() ? FIRST_WITHOUT_RULES : FIRST;
+        String first = files.stream().allMatch(Entry::isDump) && homes.equals(Homes.NONE) ? FIRST_OF_DUMPS : newest;
         StringBuilder text = new StringBuilder(first + "\ncluster " + cluster + "\ntaken " + taken + "\n");
-        if (whole.count() > 0) {
-            text.append(WHOLE + whole.count() + "\n");
+        if (homes.pinned().count() > 0) {
+            text.append(WHOLE + homes.pinned().count() + "\n");
+        }
+        if (!homes.text().isEmpty()) {
+            text.append(RULES + homes.text() + "\n");
         }
         for (Entry entry : files) {
             text.append("file " + entry.file + " " + entry.bytes + " " + entry.sha256 + " " + entry.slots + "\n");
@@ -119,14 +129,17 @@ record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases
             throw new IOException(folder.location() + " has no complete backup: there is no " + NAME, e);
         }
         String name = folder.location() + ", " + NAME;
-        if (lines.size() < 3 || !List.of(FIRST, FIRST_OF_DUMPS).contains(lines.getFirst())) {
-            throw new IOException(name + " (expected: a first line '" + FIRST + "' or '" + FIRST_OF_DUMPS + "')");
+        if (lines.size() < 3 || !List.of(FIRST, FIRST_WITHOUT_RULES, FIRST_OF_DUMPS).contains(lines.getFirst())) {
+            throw new IOException(name + " (expected: a first line '" + FIRST_OF_DUMPS + "' to '" + FIRST + "')");
         }
         List<Entry> entries = new ArrayList<>();
         try {
             boolean hasWhole = lines.size() > 3 && lines.get(3).startsWith(WHOLE);
             WholeDatabases whole = new WholeDatabases(hasWhole ? Long.parseLong(after(WHOLE, lines.get(3))) : 0);
-            for (String line : lines.subList(hasWhole ? 4 : 3, lines.size())) {
+            int next = hasWhole ? 4 : 3;
+            boolean hasRules = lines.size() > next && lines.get(next).startsWith(RULES);
+            Homes homes = Homes.of(whole, hasRules ? after(RULES, lines.get(next++)) : "");
+            for (String line : lines.subList(next, lines.size())) {
                 String[] words = line.split(" ", -1);
                 if (words.length != 5 || !words[0].equals("file") || !words[1].matches("[\\w.-]+")) {
                     throw new IllegalArgumentException("'" + line + "'");
@@ -138,7 +151,7 @@ record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases
                 throw new IllegalArgumentException("no file has slots " + missing);
             }
             return new Manifest(
-                    after("cluster ", lines.get(1)), Instant.parse(after("taken ", lines.get(2))), entries, whole);
+                    after("cluster ", lines.get(1)), Instant.parse(after("taken ", lines.get(2))), entries, homes);
         } catch (IllegalArgumentException | DateTimeParseException e) {
             throw new IOException(name + " is damaged: " + e.getMessage(), e);
         }

@@ -19,6 +19,7 @@ import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.Change;
+import dev.torc.store.hashing.PlacementRules;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.marks.Marks;
@@ -94,9 +95,31 @@ public final class Restore {
         try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
             // First, because the eviction policy and compression decide whether the keys stay.
             ShardNotes.settings(notes).restore(client, options, remarks::add);
+            if (!options.leavesSettings && target.map().isCluster()) {
+                addPlacementRules(client, remarks);
+                target.forget();
+            }
         }
         return TargetMonitor.repeat(
                 TargetMonitor.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
+    }
+
+    /** Rules come before the keys, which then need not move. */
+    private void addPlacementRules(ClusterClient client, List<String> remarks) throws IOException {
+        for (PlacementRules.Group group : manifest.homes().rules().groups()) {
+            List<Object> words = new ArrayList<>(List.of("TORC", "PLACEMENT", "ADD", group.db()));
+            group.names().prefixes().forEach(prefix -> words.addAll(List.of("PREFIX", latin1(prefix))));
+            group.names().keys().forEach(key -> words.addAll(List.of("KEY", latin1(key))));
+            try {
+                client.atSlot(0, node -> node.ask(words.toArray()));
+            } catch (RefusedException e) {
+                remarks.add(VisibleText.of("Placement rule not restored: " + group + " (" + e.error() + ")"));
+            }
+        }
+    }
+
+    private static byte[] latin1(String name) {
+        return name.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Reads the files once more only if the target lacks a database, whose keys may all have ended. */
@@ -305,7 +328,7 @@ public final class Restore {
                 expired.incrementAndGet();
                 return false;
             }
-            return !notes.outdates(key);
+            return !notes.outdates(key, manifest.homes());
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.Change;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.marks.Marks;
@@ -107,12 +108,14 @@ final class ShardNotes implements RdbWalk.Visitor {
     }
 
     /** Returns whether INVALIDATE MATCH had yet to delete a key. */
-    boolean outdates(DatabaseKey key) {
+    boolean outdates(DatabaseKey key, Homes homes) {
         for (Map.Entry<Notes.Note, SparedKeys> each : patterns.byPattern().entrySet()) {
             String pattern = each.getKey().text().substring(Notes.MATCH.length());
             if (each.getKey().db() == key.database() && Glob.matches(pattern, key.name(), false)) {
                 try (NativeBuffer name = NativeBuffer.copyOf(key.name())) {
-                    if (!each.getValue().has(name.address(), key.name().length(), key.slot())) {
+                    int length = key.name().length();
+                    int slot = SparedKeys.slotOf(homes, key.database(), key.slot(), name.address(), length);
+                    if (!each.getValue().has(name.address(), length, slot)) {
                         return true;
                     }
                 }

@@ -1,7 +1,7 @@
 package dev.torc.copy;
 
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.WholeDatabases;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -38,8 +38,8 @@ public record Command(int database, List<byte[]> words, List<DatabaseKey> keys) 
     }
 
     /** Returns the home slot of the first key. A command without keys has that of its channel, if it publishes. */
-    int slot(WholeDatabases whole) {
-        return !keys.isEmpty() ? keys.getFirst().home(whole) : words.size() > 1 ? Slots.of(words.get(1)) : 0;
+    int slot(Homes homes) {
+        return !keys.isEmpty() ? keys.getFirst().home(homes) : words.size() > 1 ? Slots.of(words.get(1)) : 0;
     }
 
     public String name() {

@@ -37,7 +37,7 @@ final class CommandWriter implements AutoCloseable {
 
     /** Sends a command, or several as one transaction. */
     void send(List<Command> commands) {
-        Node node = map.primary(commands.getFirst().slot(map.whole()));
+        Node node = map.primary(commands.getFirst().slot(map.homes()));
         try {
             CommandPipe pipe = pipes.get(node);
             if (pipe == null) {

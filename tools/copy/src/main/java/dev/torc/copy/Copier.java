@@ -9,7 +9,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Change;
 import dev.torc.store.DivergedValueException;
 import dev.torc.store.Record;
-import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.types.OpaqueTypes;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -142,9 +142,9 @@ public final class Copier implements AutoCloseable {
 
     /** Returns whether a command can run at the target, which needs its keys whole and at one node. */
     public boolean canRun(Command command) {
-        WholeDatabases whole = commands.map().whole();
+        Homes homes = commands.map().homes();
         return command.keys().stream()
-                .noneMatch(key -> losses.has(key) || isCluster() && key.home(whole) != command.slot(whole));
+                .noneMatch(key -> losses.has(key) || isCluster() && key.home(homes) != command.slot(homes));
     }
 
     public boolean isCluster() {

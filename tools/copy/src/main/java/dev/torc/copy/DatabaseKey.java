@@ -1,7 +1,7 @@
 package dev.torc.copy;
 
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.terminal.VisibleText;
 import java.nio.charset.StandardCharsets;
 
@@ -20,8 +20,8 @@ public record DatabaseKey(int database, String name) {
     }
 
     /** Returns the slot whose shard has the key. */
-    public int home(WholeDatabases whole) {
-        return whole.home(database, slot());
+    public int home(Homes homes) {
+        return homes.ofLatin1(database, name);
     }
 
     /** Returns the name for a terminal. */

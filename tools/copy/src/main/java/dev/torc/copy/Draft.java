@@ -2,6 +2,7 @@ package dev.torc.copy;
 
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.types.BuildCommands;
 import java.io.IOException;
@@ -15,6 +16,8 @@ final class Draft {
 
     /** Most commands that are sent before their replies are read. */
     private static final int WINDOW = 16;
+
+    private static final int TAGS_TRIED = 20 * Slots.COUNT;
 
     /** Time to live of a draft, in case the writer is killed. */
     private static final long ABANDONED_MS = 3_600_000;
@@ -33,13 +36,24 @@ final class Draft {
     private int answered;
 
     /** @param expireAtMs 0 for never */
-    Draft(DatabaseKey key, long expireAtMs, boolean replaces, Pieces pieces) {
+    Draft(DatabaseKey key, Homes homes, long expireAtMs, boolean replaces, Pieces pieces) {
         this.key = key;
         this.expireAtMs = expireAtMs;
         this.replaces = replaces;
         this.pieces = pieces;
-        String tag = Slots.tagFor(key.slot()); // RENAME works only within a slot
-        this.name = ("{" + tag + "}torc:draft:" + UUID.randomUUID()).getBytes(StandardCharsets.US_ASCII);
+        this.name = nameBeside(key, homes).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Returns a new name in the key's home slot, because RENAME works only within a slot. */
+    private static String nameBeside(DatabaseKey key, Homes homes) {
+        int home = key.home(homes);
+        String suffix = "}torc:draft:" + UUID.randomUUID();
+        String name = "{" + Slots.tagFor(home) + suffix;
+        // A short prefix in a placement rule may capture that tag.
+        for (int i = 0; i < TAGS_TRIED && homes.ofLatin1(key.database(), name) != home; i++) {
+            name = "{~" + i + suffix;
+        }
+        return name;
     }
 
     /**

@@ -222,8 +222,8 @@ final class ValueWriter implements AutoCloseable {
         commands.drain();
         batch.remove(key);
         client.select(key.database());
-        Draft draft = new Draft(key, expireAtMs, replaces, pieces);
-        String error = client.atSlot(key.slot(), draft::write);
+        Draft draft = new Draft(key, client.cluster().map().homes(), expireAtMs, replaces, pieces);
+        String error = client.atKey(key.bytes(), draft::write);
         answered(key, error, "");
     }
 
@@ -260,7 +260,7 @@ final class ValueWriter implements AutoCloseable {
     }
 
     private void add(DatabaseKey key, boolean hasValue, Object... words) {
-        Request request = new Request(key.slot(), NodeClient.words(words));
+        Request request = new Request(key.bytes(), key.slot(), NodeClient.words(words));
         batch.put(key, new Write(key, request, hasValue));
         for (byte[] word : request.words()) {
             batchBytes += word.length;

@@ -60,7 +60,7 @@ final class Comparison implements AutoCloseable {
             Map<DatabaseKey, Value> values = new HashMap<>();
             return client.cluster().retry(PATIENCE, map -> {
                 Map<Node, List<DatabaseKey>> byNode =
-                        some.stream().collect(Collectors.groupingBy(key -> map.primary(key.database(), key.slot())));
+                        some.stream().collect(Collectors.groupingBy(key -> map.primaryOf(key.database(), key.bytes())));
                 for (Map.Entry<Node, List<DatabaseKey>> own : byNode.entrySet()) {
                     client.at(own.getKey(), node -> {
                         fetch = fetch == null ? new KeyFetch(node, false) : fetch;

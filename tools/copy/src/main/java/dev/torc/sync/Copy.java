@@ -9,8 +9,8 @@ import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.sync.Progress.Phase;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class Copy implements AutoCloseable {
 
     private final Job job;
     private final BitSet slots;
-    private final WholeDatabases whole;
+    private final Homes homes;
     private final Progress progress;
     private final int index;
     private final Set<DatabaseKey> stale = new LinkedHashSet<>();
@@ -54,7 +54,7 @@ final class Copy implements AutoCloseable {
             throws IOException {
         this.job = job;
         this.slots = slots;
-        this.whole = job.from().map().whole();
+        this.homes = job.from().map().homes();
         this.progress = progress;
         this.index = index;
         this.position = since;
@@ -71,7 +71,7 @@ final class Copy implements AutoCloseable {
 
     /** Returns whether a key is selected and in this copy's slots. A key that has moved away is its new primary's. */
     boolean has(DatabaseKey key) {
-        return job.filter().has(key) && slots.get(key.home(whole));
+        return job.filter().has(key) && slots.get(key.home(homes));
     }
 
     Job job() {
@@ -184,7 +184,7 @@ final class Copy implements AutoCloseable {
     private void scanTarget(Filter.Taker taker) throws IOException {
         job.filter().scan(target, keys -> {
             List<DatabaseKey> own =
-                    keys.stream().filter(key -> slots.get(key.home(whole))).toList();
+                    keys.stream().filter(key -> slots.get(key.home(homes))).toList();
             if (!own.isEmpty()) {
                 taker.take(own);
             }
@@ -269,7 +269,7 @@ final class Copy implements AutoCloseable {
     }
 
     private void forgetLosses(int database) {
-        progress.losses().forget(key -> slots.get(key.home(whole)) && (database < 0 || key.database() == database));
+        progress.losses().forget(key -> slots.get(key.home(homes)) && (database < 0 || key.database() == database));
     }
 
     /**
@@ -311,5 +311,10 @@ final class Copy implements AutoCloseable {
     public void close() throws IOException {
         target.close();
         copier.close();
+    }
+
+    /** Whether the source still gives keys the home slots by which this copy selects them. */
+    boolean hasHomes(Homes current) {
+        return homes.text().equals(current.text());
     }
 }

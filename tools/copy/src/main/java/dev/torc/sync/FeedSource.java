@@ -8,6 +8,7 @@ import dev.torc.nodes.FeedReader;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.SlotMap;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.SlotSet;
@@ -68,6 +69,9 @@ final class FeedSource implements FeedListener {
                 KeyFetch fetch = new KeyFetch(client, false)) {
             if (!feed.slots().equals(SlotSet.of(copy.slots()))) {
                 throw new RefusedException(client.address(), "TRYAGAIN it has other slots than before");
+            }
+            if (!feed.slots().equals(SlotSet.ALL) && !copy.hasHomes(SlotMap.homes(client.ask("CLUSTER", "SLOTS")))) {
+                throw new RefusedException(client.address(), "TRYAGAIN it has other placement rules than before");
             }
             FeedSource listener = new FeedSource(client, fetch, copy);
             listener.unsureUntil = feed.copies() ? 0 : listener.offsetNow();

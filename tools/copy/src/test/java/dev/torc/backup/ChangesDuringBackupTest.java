@@ -23,10 +23,10 @@ import dev.torc.snapshot.SnapshotSink;
 import dev.torc.store.Change;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.SparedNotes;
 import dev.torc.terminal.ProgressLine;
@@ -100,7 +100,7 @@ class ChangesDuringBackupTest {
         folder.write("shard.entries", bytes::writeTo);
         String hash = Digests.hex("SHA-256", bytes.toByteArray());
         Manifest.Entry entry = new Manifest.Entry("shard.entries", bytes.size(), hash, SlotSet.ALL);
-        new Manifest("test", Instant.now(), List.of(entry), WholeDatabases.NONE).write(folder);
+        new Manifest("test", Instant.now(), List.of(entry), Homes.NONE).write(folder);
         return new ShardFile(folder, entry);
     }
 
@@ -244,7 +244,7 @@ class ChangesDuringBackupTest {
         notes.follow(0, pattern, 1);
         Hasher hasher = new Hasher(1);
         try (NativeBuffer name = NativeBuffer.copyOf(key)) {
-            notes.of(0, pattern).add(new Key().set(name.address(), key.length(), hasher), hasher);
+            notes.of(0, pattern).add(new Key().set(name.address(), key.length(), hasher), Slots.ofLatin1(key), hasher);
         }
         note(notes.notes().getFirst().text(), 0);
     }

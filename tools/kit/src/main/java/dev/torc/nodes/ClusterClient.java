@@ -27,11 +27,24 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterClient implements AutoCloseable {
     private static final Pattern LEAVING = Pattern.compile("\\[([0-9]{1,5})->-");
 
-    /** A command for the node that serves a slot. */
-    public record Request(int slot, byte[]... words) {
+    /**
+     * A command for the node that serves a key, or else a slot.
+     *
+     * @param slot the key's hash slot, if there is a key
+     */
+    public record Request(byte @Nullable [] key, int slot, byte[]... words) {
+        public Request(int slot, byte[]... words) {
+            this(null, slot, words);
+        }
+
+        Node primary(SlotMap map, int database) {
+            return key != null && map.homes().hasRules(database)
+                    ? map.primaryOf(database, key)
+                    : map.primary(database, slot);
+        }
         /** Creates a command on a key, from words as {@link NodeClient#words} takes them. */
         public static Request on(byte[] key, Object... words) {
-            return new Request(Slots.of(key), NodeClient.words(words));
+            return new Request(key, Slots.of(key), NodeClient.words(words));
         }
     }
 
@@ -117,7 +130,7 @@ public final class ClusterClient implements AutoCloseable {
         RespValue reply = call(List.of(request)).getFirst();
         if (reply.isError()) {
             throw new RefusedException(
-                    cluster.map().primary(database, request.slot).address(), reply.text());
+                    request.primary(cluster.map(), database).address(), reply.text());
         }
         return reply;
     }
@@ -125,6 +138,11 @@ public final class ClusterClient implements AutoCloseable {
     /** Runs commands that belong together at the primary of a slot. */
     public <T> T atSlot(int slot, Dialogue<T> dialogue) throws IOException {
         return retry(map -> at(map.primary(database, slot), dialogue));
+    }
+
+    /** Runs commands that belong together at the primary of a key. */
+    public <T> T atKey(byte[] key, Dialogue<T> dialogue) throws IOException {
+        return retry(map -> at(map.primaryOf(database, key), dialogue));
     }
 
     /** Runs commands at each primary, and returns the results in the order of {@link SlotMap#primaries}. */
@@ -170,7 +188,7 @@ public final class ClusterClient implements AutoCloseable {
                 Node primary = map.primary(left.nextSetBit(0));
                 // The first visit takes keys of any slot, since Redis moves keys before their slot.
                 Predicate<byte[]> isWanted =
-                        done.contains(primary) ? key -> left.get(map.whole().home(database, Slots.of(key))) : _ -> true;
+                        done.contains(primary) ? key -> left.get(map.homes().of(database, key)) : _ -> true;
                 BitSet listed = scan(
                         primary,
                         left,

@@ -51,7 +51,7 @@ final class Pipeline implements Cluster.Attempt<Boolean> {
         Map<Node, Queue<Integer>> waiting = new LinkedHashMap<>();
         for (int i = answered.nextClearBit(0); i < requests.size(); i = answered.nextClearBit(i + 1)) {
             Node node = redirects.getOrDefault(
-                    i, map.primary(client.database(), requests.get(i).slot()));
+                    i, requests.get(i).primary(map, client.database()));
             waiting.computeIfAbsent(node, _ -> new ArrayDeque<>()).add(i);
         }
         problem = null;

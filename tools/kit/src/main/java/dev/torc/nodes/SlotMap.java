@@ -4,6 +4,7 @@ import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.reply.ErrorKind;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.topology.Node;
@@ -25,11 +26,11 @@ public final class SlotMap {
     private final Node[] bySlot;
     private final Map<Node, List<Node>> replicas = new LinkedHashMap<>();
     private final boolean isCluster;
-    private final WholeDatabases whole;
+    private final Homes homes;
 
     private SlotMap(
-            IntFunction<Node> primary, Map<Node, List<Node>> replicasOf, boolean isCluster, WholeDatabases whole) {
-        this.whole = whole;
+            IntFunction<Node> primary, Map<Node, List<Node>> replicasOf, boolean isCluster, Homes homes) {
+        this.homes = homes;
         this.bySlot = new Node[Slots.COUNT];
         this.isCluster = isCluster;
         Arrays.setAll(bySlot, primary);
@@ -43,12 +44,12 @@ public final class SlotMap {
 
     /** Creates the map of a cluster without replicas. */
     public static SlotMap of(IntFunction<Node> primary) {
-        return new SlotMap(primary, Map.of(), true, WholeDatabases.NONE);
+        return new SlotMap(primary, Map.of(), true, Homes.NONE);
     }
 
     /** Creates the map of a server without a cluster. */
     public static SlotMap alone(Node server) {
-        return new SlotMap(_ -> server, Map.of(), false, WholeDatabases.NONE);
+        return new SlotMap(_ -> server, Map.of(), false, Homes.NONE);
     }
 
     /**
@@ -98,18 +99,21 @@ public final class SlotMap {
         if (all.contains(null)) {
             throw new IOException(asked.address() + ": its cluster has slots that nobody serves");
         }
-        return new SlotMap(slot -> Objects.requireNonNull(owners[slot]), replicas, true, wholeDatabases(reply));
+        return new SlotMap(slot -> Objects.requireNonNull(owners[slot]), replicas, true, homes(reply));
     }
 
     /** Reads a reply to CLUSTER SLOTS. The node that was asked tells its own setting for each node. */
-    public static WholeDatabases wholeDatabases(RespValue reply) throws IOException {
+    public static Homes homes(RespValue reply) throws IOException {
         List<RespValue> node =
                 reply.items().isEmpty() ? List.of() : reply.item(0).item(2).items();
         RespValue count = node.size() < 4 ? null : node.get(3).get(WholeDatabases.FIELD);
+        RespValue rules = node.size() < 4 ? null : node.get(3).get(Homes.FIELD);
         try {
-            return count == null ? WholeDatabases.NONE : new WholeDatabases(Long.parseLong(count.text()));
+            return Homes.of(
+                    count == null ? WholeDatabases.NONE : new WholeDatabases(Long.parseLong(count.text())),
+                    rules == null ? "" : rules.text());
         } catch (IllegalArgumentException e) {
-            throw new IOException(WholeDatabases.FIELD + ": " + e.getMessage(), e);
+            throw new IOException("CLUSTER SLOTS: " + e.getMessage(), e);
         }
     }
 
@@ -143,13 +147,19 @@ public final class SlotMap {
         return bySlot[slot];
     }
 
-    /** Returns the primary of the keys that have a hash slot in a database. */
-    public Node primary(@Nullable Integer database, int hashSlot) {
-        return bySlot[database == null ? hashSlot : whole.home(database, hashSlot)];
+    /** Returns the primary of a slot, or of a whole database. For a key, use {@link #primaryOf}. */
+    public Node primary(@Nullable Integer database, int slot) {
+        int whole = homes.ofWhole(Objects.requireNonNullElse(database, 0));
+        return bySlot[whole == Homes.NO_SLOT ? slot : whole];
     }
 
-    public WholeDatabases whole() {
-        return whole;
+    /** @param database null for database 0 */
+    public Node primaryOf(@Nullable Integer database, byte[] key) {
+        return bySlot[homes.of(Objects.requireNonNullElse(database, 0), key)];
+    }
+
+    public Homes homes() {
+        return homes;
     }
 
     /** Returns the primaries in the order of their first slots. */

@@ -7,7 +7,6 @@ import dev.torc.client.error.TorcException;
 import dev.torc.client.error.UnavailableException;
 import dev.torc.client.error.UnknownOutcomeException;
 import dev.torc.client.node.Topology.Shard;
-import io.lettuce.core.cluster.SlotHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -135,7 +134,7 @@ public final class Servers implements AutoCloseable {
         return now != null && now.isAlone()
                 ? List.of(keys)
                 : keys.stream()
-                        .collect(Collectors.groupingBy(SlotHash::getSlot))
+                        .collect(Collectors.groupingBy((now == null ? PlacementRules.NONE : now.rules())::slot))
                         .values();
     }
 
@@ -309,6 +308,9 @@ public final class Servers implements AutoCloseable {
         if (result.failure() instanceof ServerException error) {
             String[] words = String.valueOf(error.getMessage()).split(" ", -1);
             boolean hasMoved = words[0].equals("MOVED");
+            if (words[0].equals("ASK") && !by.isReplica()) {
+                discovery.lookSoon(); // a placement rule may be new
+            }
             if (words.length == 3 && (hasMoved || isLeftToPrimary(result, by))) {
                 if (hasMoved) {
                     discovery.lookSoon();

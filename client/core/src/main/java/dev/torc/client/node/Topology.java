@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param epoch grows with each change
  * @param owners owner of each slot, or null if it has none
+ * @param rules the placement rules of the client's database
  */
-record Topology(long epoch, @Nullable Shard[] owners) {
+record Topology(long epoch, @Nullable Shard[] owners, PlacementRules rules) {
     /**
      * If no server has confirmed a topology for this long, it is dropped. The cluster may have been created again, and
      * its epochs begin again then.
@@ -34,6 +35,10 @@ record Topology(long epoch, @Nullable Shard[] owners) {
     private static final Pattern EPOCH = Pattern.compile("cluster_current_epoch:(\\d+)");
 
     record Shard(Node primary, List<Node> replicas) {}
+
+    Topology(long epoch, @Nullable Shard[] owners) {
+        this(epoch, owners, PlacementRules.NONE);
+    }
 
     /** The topology of a single server, which owns all slots. */
     static Topology alone(Node node) {
@@ -56,7 +61,7 @@ record Topology(long epoch, @Nullable Shard[] owners) {
     }
 
     @Nullable Shard owner(byte[] key) {
-        return owners[isAlone() ? 0 : SlotHash.getSlot(key)];
+        return owners[isAlone() ? 0 : rules.slot(key)];
     }
 
     /** Returns whether each slot has a primary. */
@@ -89,7 +94,7 @@ record Topology(long epoch, @Nullable Shard[] owners) {
      * @return null if no slot is served
      */
     static @Nullable Topology read(
-            List<Object> info, List<Object> slots, String asked, BiFunction<String, Integer, Node> nodes) {
+            List<Object> info, List<Object> slots, int database, String asked, BiFunction<String, Integer, Node> nodes) {
         Matcher epoch = EPOCH.matcher(new String((byte[]) info.get(0), UTF_8));
         Shard[] owners = new Shard[SlotHash.SLOT_COUNT];
         boolean any = false;
@@ -108,6 +113,23 @@ record Topology(long epoch, @Nullable Shard[] owners) {
             Arrays.fill(owners, ((Long) parts.get(0)).intValue(), ((Long) parts.get(1)).intValue() + 1, shard);
             any = true;
         }
-        return any ? new Topology(epoch.find() ? Long.parseLong(epoch.group(1)) : 0, owners) : null;
+        long number = epoch.find() ? Long.parseLong(epoch.group(1)) : 0;
+        return any ? new Topology(number, owners, rules(slots, database)) : null;
+    }
+
+    /** The rules are among the facts about the first node of the reply. */
+    private static PlacementRules rules(List<Object> slots, int database) {
+        if (slots.get(0) instanceof List<?> range
+                && range.size() > 2
+                && range.get(2) instanceof List<?> node
+                && node.size() > 3
+                && node.get(3) instanceof List<?> facts) {
+            for (int i = 0; i + 1 < facts.size(); i += 2) {
+                if (facts.get(i) instanceof byte[] name && new String(name, UTF_8).equals(PlacementRules.FIELD)) {
+                    return new PlacementRules(new String((byte[]) facts.get(i + 1), UTF_8), database);
+                }
+            }
+        }
+        return PlacementRules.NONE;
     }
 }

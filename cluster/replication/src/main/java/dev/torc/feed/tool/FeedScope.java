@@ -6,6 +6,8 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.KeySelection;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
 import java.util.BitSet;
@@ -18,6 +20,8 @@ final class FeedScope {
     private final Client client;
     private final LongPredicate leads;
     private final SlotSet slots;
+    private final Homes homes;
+    private final KeySelection keys;
     private final boolean areSlotsNamed;
     private final boolean isOnReplica;
     private final boolean hasUsers;
@@ -35,6 +39,8 @@ final class FeedScope {
         this.leads = leads;
         Cluster cluster = server.cluster();
         this.slots = named != null ? named : cluster == null ? SlotSet.ALL : slotsOf(cluster.view());
+        this.homes = server.keyspace().homes();
+        this.keys = homes.select(slots);
         this.areSlotsNamed = named != null;
         this.isOnReplica = server.keyspace().isHeld(Keyspace.Hold.REPLICA);
         this.hasUsers = may("acl|list");
@@ -50,6 +56,14 @@ final class FeedScope {
 
     SlotSet slots() {
         return slots;
+    }
+
+    Homes homes() {
+        return homes;
+    }
+
+    KeySelection keys() {
+        return keys;
     }
 
     boolean isOnReplica() {
@@ -85,6 +99,9 @@ final class FeedScope {
 
     /** Frozen slots count as gone, because this server deletes their keys soon, and no tool may follow that. */
     private boolean hasSlots(ClusterView view) {
+        if (!homes.equals(server.keyspace().homes()) && !slots.equals(SlotSet.ALL)) {
+            return false;
+        }
         if (!view.equals(checked)) {
             SlotSet mine = slotsOf(view);
             for (int slot = 0; slot < Slots.COUNT; slot++) {

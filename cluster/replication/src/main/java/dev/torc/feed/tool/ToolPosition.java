@@ -1,6 +1,7 @@
 package dev.torc.feed.tool;
 
 import dev.torc.feed.Bookmark;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
@@ -19,9 +20,11 @@ record ToolPosition(Bookmark bookmark, String slots, long owedFrom) {
     private static final Pattern TEXT =
             Pattern.compile("([0-9]+-[0-9]+-[0-9a-f]+)(?:-([0-9a-f]{1,8})(?:-owed-([0-9]+))?)?");
 
-    static String checksum(SlotSet slots) {
+    /** Placement rules count too, because they decide which keys a part of the slots has. */
+    static String checksum(SlotSet slots, Homes homes) {
         CRC32C sum = new CRC32C();
-        sum.update(slots.toString().getBytes(StandardCharsets.US_ASCII));
+        String rules = slots.equals(SlotSet.ALL) ? "" : homes.text();
+        sum.update((slots + rules).getBytes(StandardCharsets.US_ASCII));
         return Long.toHexString(sum.getValue());
     }
 
@@ -48,8 +51,8 @@ record ToolPosition(Bookmark bookmark, String slots, long owedFrom) {
         return owedFrom != PendingDeletes.NONE;
     }
 
-    boolean isFor(SlotSet wanted) {
-        return slots.isEmpty() || slots.equals(checksum(wanted));
+    boolean isFor(String checksum) {
+        return slots.isEmpty() || slots.equals(checksum);
     }
 
     @Override

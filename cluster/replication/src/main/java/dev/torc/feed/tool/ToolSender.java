@@ -62,7 +62,7 @@ final class ToolSender implements AutoCloseable {
         this.epochs = journal.epochs();
         this.definitions = new FedDefinitions(server, scope.hasUsers());
         this.owed = new PendingDeletes(keyspace.invalidations().sweeps(), journal);
-        this.slotsChecksum = ToolPosition.checksum(scope.slots());
+        this.slotsChecksum = ToolPosition.checksum(scope.slots(), scope.homes());
         ToolPosition from = request.from();
         long start =
                 from != null && canGoOn(from, deletesFrom) ? from.bookmark().position() : -1;
@@ -76,7 +76,7 @@ final class ToolSender implements AutoCloseable {
 
     private boolean canGoOn(ToolPosition from, long deletesFrom) throws IOException, PositionGoneException {
         long position = from.bookmark().position();
-        if (!from.isFor(scope.slots()) || !from.bookmark().isIn(epochs, journal.endIfOpen())) {
+        if (!from.isFor(slotsChecksum) || !from.bookmark().isIn(epochs, journal.endIfOpen())) {
             return false;
         }
         if (!request.deadKeys() || deletesFrom < position) {
@@ -123,8 +123,8 @@ final class ToolSender implements AutoCloseable {
 
     private void copy() throws IOException, PositionGoneException {
         CopyRate rate = new CopyRate(request.maxRate());
-        List<HashRange> ranges = HashRange.of(keyspace.whole().hashSlots(scope.slots()));
-        feed.copy(keyspace, scope.slots(), ranges, (frame, _, at, _) -> addToCopy(frame, at), (slice, _) -> {
+        List<HashRange> ranges = HashRange.of(scope.keys().hashSlots());
+        feed.copy(keyspace, scope.keys(), ranges, (frame, _, at, _) -> addToCopy(frame, at), (slice, _) -> {
             sendChanges();
             addEntries(slice);
             long bytes = body.length();
@@ -163,7 +163,7 @@ final class ToolSender implements AutoCloseable {
     // ---- changes
 
     private void add(long frame, long position) throws Refusal {
-        feed.select(frame, scope.slots(), keyspace.whole(), keyless -> !FedDefinitions.isDefinition(keyless), body);
+        feed.select(frame, scope.keys(), keyless -> !FedDefinitions.isDefinition(keyless), body);
         if (request.deadKeys() && !invalidatesNothing(frame)) {
             if (scope.isOnReplica()) {
                 throw new Refusal(

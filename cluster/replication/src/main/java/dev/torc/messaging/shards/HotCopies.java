@@ -10,7 +10,6 @@ import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
-import dev.torc.store.hashing.Slots;
 import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -103,7 +102,7 @@ final class HotCopies {
         ClusterView view = cluster.view();
         for (Notes.Note note : wanted) {
             String name = note.text().substring(WORD.length());
-            if (view.leads(Slots.ofLatin1(name))) {
+            if (view.leads(homeOf(name))) {
                 passedOn.remove(note.text());
                 look(note.text(), name, view, nowMs);
             } else {
@@ -115,7 +114,7 @@ final class HotCopies {
     /** Asks the shard that a key has moved to for copies of it, once a second until it agrees. */
     private void passOn(Notes.Note note, String name, ClusterView view, long nowMs) {
         Sent last = sent.get(note.text());
-        ClusterView.Shard owner = view.owner(Slots.ofLatin1(name));
+        ClusterView.Shard owner = view.owner(homeOf(name));
         CompletableFuture<?> before = passedOn.get(note.text());
         if (last == null || owner == null || owner.equals(view.myShard())) {
             return;
@@ -141,11 +140,15 @@ final class HotCopies {
             String value = now.value;
             byte[] command = Login.command(
                     value == null ? List.of("DEL", copy) : List.of("SET", copy, value, "PXAT", Long.toString(endMs)));
-            ClusterView.Shard shard = view.owner(Slots.ofLatin1(copy));
+            ClusterView.Shard shard = view.owner(homeOf(copy));
             if (shard != null) {
                 links.to(view, shard, 0).send(command); // a failed command is sent again in a second
             }
         }
+    }
+
+    private int homeOf(String key) {
+        return server.keyspace().homes().ofLatin1(0, key);
     }
 
     private Seen see(String name, long nowMs) {

@@ -5,10 +5,12 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Move;
 import dev.torc.topology.Paths;
+import dev.torc.topology.RuleChange;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the slots to where an operator wants them, a few at a time. It only begins moves: the source's primary ends
- * them. A shard without weight leaves the cluster when its last slot has gone.
+ * them. A shard without weight leaves the cluster when its last slot has gone. A {@link RuleChange} goes first, and
+ * waits only for the moves that have begun.
  *
  * <p>A move is withdrawn when one of its shards has nobody left to lead it. Otherwise the other one would wait for
  * ever: a target that has confirmed keeps the slots still, and refuses commands on all keys, until it hears what became
@@ -37,6 +40,12 @@ final class Balancer {
 
     static void tick(MirrorFolder<Lease> leases, Draft draft) {
         withdraw(draft);
+        if (draft.topology().ruleChange() instanceof RuleChange change) {
+            if (!draft.isFull() && draft.topology().moves().isEmpty()) {
+                step(change, draft);
+            }
+            return;
+        }
         for (Shard shard : draft.topology().shards()) {
             if (draft.isFull()) {
                 return;
@@ -46,6 +55,28 @@ final class Balancer {
             } else if (shard.weight() == 0) {
                 dissolve(shard, leases.get(shard.id()), draft);
             }
+        }
+    }
+
+    /** Switches the slots of one more shard to the next rules. */
+    private static void step(RuleChange change, Draft draft) {
+        Topology topology = draft.topology();
+        BitSet remaining = change.remaining();
+        Shard pivot = topology.shard(change.pivot());
+        Shard other = topology.shard(Math.max(0, remaining.nextSetBit(0)));
+        List<SlotRange> slots =
+                Topology.runs(slot -> remaining.get(slot) && topology.shard(slot).equals(other));
+        if (other.equals(pivot) || slots.isEmpty()) {
+            draft.add("the new placement rules apply within " + pivot.id(), topology.switched(slots));
+        } else if (pivot.state() == Shard.State.SERVED && other.state() == Shard.State.SERVED) {
+            String id = Move.OF_RULES + draft.nextEpoch();
+            List<SlotRange> home = List.of(new SlotRange(change.pivot(), change.pivot()));
+            Move move = change.gathers()
+                    ? new Move(id, slots, other.id(), pivot.id(), topology.maxRate())
+                    : new Move(id, home, pivot.id(), other.id(), topology.maxRate());
+            draft.add(
+                    "keys begin to move from " + move.from() + " to " + move.to() + " for new placement rules",
+                    topology.with(move));
         }
     }
 

@@ -53,15 +53,20 @@ final class TopologyMerge {
     }
 
     private void findConflicts(Set<String> served) {
+        boolean rulesMoveKeys = !current.placement().equals(lost.placement()) && hasSeveralShards();
         for (int slot = 0; slot < Topology.SLOTS && current.isFormed(); slot++) {
             Shard now = current.shard(slot);
             Shard then = lost.shard(slot);
-            boolean differs = !now.id().equals(then.id()) || !now.hasPrimaryOf(then);
+            boolean differs = !now.id().equals(then.id()) || !now.hasPrimaryOf(then) || rulesMoveKeys;
             if (differs && (served.contains(now.id()) || isSettled(now) || isSettled(then))) {
                 conflicting.add(now.id());
                 conflicting.add(then.id());
             }
         }
+    }
+
+    private boolean hasSeveralShards() {
+        return current.shards().size() > 1 || lost.shards().size() > 1;
     }
 
     private boolean isSettled(Shard shard) {
@@ -118,11 +123,16 @@ final class TopologyMerge {
         Topology merged = Topology.EMPTY
                 .withNodes(newestProcesses())
                 .with(ordered, owners)
+                .withRules(sourceOfRules().rules(), sourceOfRules().ruleChange())
                 .withGoal(goal, Math.max(current.maxRate(), lost.maxRate()))
                 .withDrained(marked(Topology::drained))
                 .withJoining(marked(Topology::joining))
                 .withReplaced(marked(Topology::replaced));
         return withMoves(withMoves(merged, current, settled), lost, waiting().keySet());
+    }
+
+    private Topology sourceOfRules() {
+        return settled.isEmpty() || !hasSeveralShards() ? lost : current;
     }
 
     private Topology sourceOf(int slot) {
@@ -156,7 +166,10 @@ final class TopologyMerge {
             boolean hasItsSlots = move.slots().stream()
                     .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
                     .allMatch(slot -> sourceOf(slot) == source);
-            if (hasItsSlots && group.contains(move.from()) && group.contains(move.to())) {
+            boolean hasItsRules = move.isOfRules()
+                    ? source == sourceOfRules()
+                    : source.placement().equals(merged.placement());
+            if (hasItsSlots && hasItsRules && group.contains(move.from()) && group.contains(move.to())) {
                 result = result.with(move);
             }
         }

@@ -295,6 +295,17 @@ public final class LocalNode {
         return known.current();
     }
 
+    /** Replaces the cluster's topology. The outcome is a conflict if {@code before} is no longer the newest. */
+    public void commit(Topology before, Topology next, Coordination.CommitReply reply) {
+        if (before.epoch() != topology().epoch()) {
+            reply.committed(Outcome.CONFLICT);
+        } else if (relation != Relation.KNOWN) {
+            reply.committed(Outcome.UNAVAILABLE);
+        } else {
+            known.commit(next, List.of(), reply);
+        }
+    }
+
     /** Returns why this process can never be a node of the cluster again, or null if it can. */
     public @Nullable String problem() {
         return registration.problem();

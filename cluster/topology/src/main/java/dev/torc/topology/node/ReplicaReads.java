@@ -1,11 +1,14 @@
 package dev.torc.topology.node;
 
 import dev.torc.topology.Clocks;
+import dev.torc.topology.RuleChange;
 import dev.torc.topology.ShardControl;
 import dev.torc.topology.ShardControl.Watermark;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a replica answer reads while its data is known to be younger than the node timeout.
@@ -25,6 +28,11 @@ final class ReplicaReads {
 
     /** The last topology whose slots the primary's watermark covers, or 0. */
     private long slotsEpoch;
+
+    /** The placement rules of that topology, and their change. */
+    private String rules = "";
+
+    private @Nullable RuleChange ruleChange;
 
     ReplicaReads(ShardControl control, Clocks clocks) {
         this.control = control;
@@ -53,6 +61,10 @@ final class ReplicaReads {
             awakeSinceNanos = clocks.nanos();
             asOfNanos = 0;
         }
+        if (topology.shards().size() > 1
+                && !(rules.equals(topology.rules()) && Objects.equals(ruleChange, topology.ruleChange()))) {
+            forgetSlots(); // keys may have joined them that this replica lacks
+        }
         Watermark watermark = control.watermark();
         if (watermark != null && watermark.topologyEpoch() > topology.epoch()) {
             forgetSlots(); // some may have left the shard
@@ -60,6 +72,8 @@ final class ReplicaReads {
             asOfNanos = Math.max(asOfNanos, watermark.asOfNanos());
             if (watermark.topologyEpoch() == topology.epoch() && slotsEpoch != topology.epoch()) {
                 slotsEpoch = topology.epoch();
+                rules = topology.rules();
+                ruleChange = topology.ruleChange();
                 control.serveReadsOf(topology.slots(shard));
             }
             if (watermark.leaseNanos() > 0) {

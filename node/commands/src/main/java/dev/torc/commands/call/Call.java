@@ -22,6 +22,7 @@ import dev.torc.store.Origin;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.ValueLookup;
+import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
@@ -435,6 +436,11 @@ public final class Call implements Arguments {
     /** Returns the hash that argument {@code i} has as a key. */
     public long hash(int i) {
         return keyspace.hasher().hash(address(i), length(i));
+    }
+
+    /** Returns the home slot of the key in argument {@code i}. */
+    public int home(int i) {
+        return keyspace().homes().of(db(), Hasher.slot(hash(i)), address(i), length(i));
     }
 
     /**

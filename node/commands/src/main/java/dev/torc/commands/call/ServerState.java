@@ -14,6 +14,7 @@ import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.state.States;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Homes;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -149,12 +150,18 @@ public final class ServerState {
         return cluster == null
                 ? keyspace.databases()
                 : Math.max(
-                        settings.cluster.databases.intValue(), keyspace.whole().databases());
+                        settings.cluster.databases.intValue(), keyspace.homes().pinned().databases());
     }
 
     /** Whether one command may not use both databases, because they may be on different shards. */
     public boolean areApart(int db, int other) {
-        return cluster != null && keyspace.whole().areApart(db, other);
+        if (cluster == null || db == other) {
+            return false;
+        }
+        Homes homes = keyspace.homes();
+        return homes.pinned().areApart(db, other)
+                || (homes.hasRules(db) || homes.hasRules(other))
+                        && cluster.view().shards().size() > 1;
     }
 
     /** Set once, before the first client connects. */

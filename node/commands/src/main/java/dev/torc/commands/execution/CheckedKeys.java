@@ -96,7 +96,7 @@ final class CheckedKeys extends KeyGuard {
 
     /** Whether the command was cleared for a database whose keys are all at this node. */
     private boolean isInWholeDatabase() {
-        return !slots.isEmpty() && call.keyspace().whole().has(call.db());
+        return !slots.isEmpty() && call.keyspace().homes().isWhole(call.db());
     }
 
     private AssertionError unchecked(String what, Key key) {

@@ -549,7 +549,7 @@ final class Execution {
             sampler.skip();
         } else {
             call.placeKey(i, hash);
-            int slot = call.keyspace().whole().home(call.db(), call.key().slot());
+            int slot = call.keyspace().homes().of(call.db(), call.key());
             sampler.used(call.db(), hash, slot, call.address(i), call.length(i));
         }
         noteSize(i, hash);

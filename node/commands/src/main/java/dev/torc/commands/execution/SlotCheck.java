@@ -19,13 +19,13 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.ClusterSettings;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.hashing.WholeDatabases;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether this node of a cluster has the home slots of all keys of a command ({@link WholeDatabases}). One per
+ * Checks whether this node of a cluster has the home slots of all keys of a command ({@link Homes}). One per
  * event loop.
  *
  * <p>It is asked before a command runs and never after, because a client that gets MOVED sends the command again, to
@@ -39,7 +39,6 @@ final class SlotCheck implements AdmissionCheck {
     private final Call call;
     private final ClusterSettings settings;
     private final CommandRegistry registry;
-    private final WholeDatabases whole;
     private final HandOverNotices handOvers;
     private final KeyspaceReads keyspaceReads;
 
@@ -55,7 +54,6 @@ final class SlotCheck implements AdmissionCheck {
         this.call = call;
         this.settings = call.server().settings().cluster;
         this.registry = call.server().commands();
-        this.whole = call.keyspace().whole();
         this.keyspaceReads = KeyspaceReads.of(call);
         this.handOvers = HandOverNotices.of(call.server());
     }
@@ -134,7 +132,7 @@ final class SlotCheck implements AdmissionCheck {
     Verdict checkServed(ClusterView view, long changed, boolean wasWritten) {
         KeyPositions keys = call.keys();
         for (int i = 0; i < keys.count(); i++) {
-            if (!wasWritten || slotOfKey(keys, i) != home(changed)) {
+            if (!wasWritten || slotOfKey(keys, i) != slotOfKey(keys, 0)) {
                 Verdict verdict = locate(view, changed);
                 return verdict instanceof Verdict.Wait ? NOT_SERVED : verdict;
             }
@@ -148,7 +146,7 @@ final class SlotCheck implements AdmissionCheck {
             return noted(locateKeys(view, call.spec()));
         }
         int slot = home(hash);
-        return noted(view.leads(slot) && view.isOk() ? Verdict.RUN : locateSlot(view, slot));
+        return noted(view.leads(slot) && view.isOk() ? Verdict.RUN : locateSlot(view, slot, Hasher.slot(hash)));
     }
 
     private Verdict noted(Verdict verdict) {
@@ -171,13 +169,29 @@ final class SlotCheck implements AdmissionCheck {
         }
         KeyPositions keys = call.keys();
         if (keys.count() == 0) { // a script may build the names of its keys
-            return whole.has(call.db()) ? locateSlot(view, home(0)) : Verdict.RUN;
+            return locateWithoutKeys(view);
         }
         if (hasFrozenKey(view)) {
             return frozen(view);
         }
         int slot = slotOfKey(keys, 0);
-        return view.owner(slot) != null && !canServeTogether(keys, slot, view) ? CROSS_SLOT : locateSlot(view, slot);
+        return view.owner(slot) != null && !canServeTogether(keys, slot, view) ? CROSS_SLOT
+                : locateSlot(view, slot, Hasher.slot(call.hash(keys.position(0))));
+    }
+
+    private Verdict locateWithoutKeys(ClusterView view) {
+        Homes homes = call.keyspace().homes();
+        int db = call.db();
+        if (!homes.hasRules(db)) {
+            return Verdict.RUN;
+        }
+        int arguments = call.spec().group().equals("scripting") ? call.count() - Homes.SCRIPT_ARGUMENTS : 0;
+        int slot = homes.ofScript(
+                db,
+                arguments,
+                i -> homes.ofRule(
+                        db, call.address(Homes.SCRIPT_ARGUMENTS + i), call.length(Homes.SCRIPT_ARGUMENTS + i)));
+        return slot == Homes.NO_SLOT ? Verdict.RUN : locateSlot(view, slot);
     }
 
     /** Whether one of the call's keys is in a slot that is changing its owner. */
@@ -234,11 +248,14 @@ final class SlotCheck implements AdmissionCheck {
     }
 
     private int slotOfKey(KeyPositions keys, int i) {
-        return home(call.hash(keys.position(i)));
+        return call.home(keys.position(i));
     }
 
+    /** Returns the home slot of a command's only key. */
     private int home(long hash) {
-        return whole.home(call.db(), Hasher.slot(hash));
+        return call.keyspace().homes().hasRules(call.db())
+                ? call.home(call.spec().firstKey())
+                : Hasher.slot(hash);
     }
 
     /** Whether all keys are in the first key's slot, or in slots of the same shard if the spec or settings allow it. */
@@ -254,6 +271,11 @@ final class SlotCheck implements AdmissionCheck {
     }
 
     private Verdict locateSlot(ClusterView view, int slot) {
+        return locateSlot(view, slot, slot);
+    }
+
+    /** @param hashSlot the slot by which a cluster client has chosen this node */
+    private Verdict locateSlot(ClusterView view, int slot, int hashSlot) {
         if (view.isFrozen(slot)) {
             return frozen(view);
         }
@@ -289,11 +311,20 @@ final class SlotCheck implements AdmissionCheck {
                 return new Verdict.Refuse(leased.redirect(view, slot), true, isForwardable);
             }
         }
+        if (view.has(hashSlot) && !view.has(slot) && isUnderRuleOutsideMulti()) {
+            // The client's slot map is right. After MOVED, many clients would compute the slot again and come back.
+            return refuse(LeasedReads.of(call).redirect(view, slot));
+        }
         if (!isForwardable) {
             handOvers.redirected(call.client(), view);
         }
         ClusterEndpoints endpoints = new ClusterEndpoints(settings, call.client());
         return new Verdict.Refuse(Errors.moved(slot, endpoints.redirectTo(shard.primary())), true, isForwardable);
+    }
+
+    private boolean isUnderRuleOutsideMulti() {
+        return call.client().transaction() == null
+                && !call.keyspace().homes().pinned().has(call.db());
     }
 
     private static Verdict refuse(String error) {

@@ -14,7 +14,6 @@ import dev.torc.nodes.Work;
 import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.reply.ErrorKind;
-import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,12 +106,12 @@ public final class Commands {
 
     /** Returns the node that has a key, by the map that was asked for last. */
     public Node primaryOf(byte[] key) throws IOException {
-        return cluster().map().primary(database, Slots.of(key));
+        return cluster().map().primaryOf(database, key);
     }
 
     /** Returns the node that has a key now, for a command that does not follow MOVED. */
     public Node currentPrimaryOf(byte[] key) throws IOException {
-        return owners().primary(database, Slots.of(key));
+        return owners().primaryOf(database, key);
     }
 
     /**
@@ -228,7 +227,7 @@ public final class Commands {
     private List<RespValue> following(byte[] key, Work.Step<Node, List<RespValue>> step) throws IOException {
         try {
             return cluster().retry(PATIENCE, Commands::hasNotRun, map -> {
-                List<RespValue> replies = step.run(map.primary(database, Slots.of(key)));
+                List<RespValue> replies = step.run(map.primaryOf(database, key));
                 for (RespValue reply : replies) {
                     if (reply.isError() && reply.text().startsWith("MOVED ")) {
                         throw new RefusedException("the slot", reply.text());

@@ -8,8 +8,8 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.Slots;
 import dev.torc.store.marks.Marks;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -51,6 +51,7 @@ final class Shard implements AutoCloseable {
     private volatile boolean isClosed;
     private String token = "";
     private SlotSet slots = SlotSet.NONE;
+    private Homes homes = Homes.NONE;
     private Marks marks = Marks.NONE;
 
     /** Whether a pattern may be walking. At first it may be an earlier follower's. */
@@ -81,6 +82,8 @@ final class Shard implements AutoCloseable {
         }
         if (map.isCluster()) {
             client().ask("TORC", "ALONE");
+            // The placement rules must be no older than the token.
+            homes = SlotMap.homes(client().ask("CLUSTER", "SLOTS"));
         }
     }
 
@@ -111,7 +114,7 @@ final class Shard implements AutoCloseable {
     }
 
     boolean hasKey(int database, byte[] key) {
-        return slots.contains(map.whole().home(number(database), Slots.of(key)));
+        return slots.contains(homes.of(number(database), key));
     }
 
     // ---- databases, as rules name them

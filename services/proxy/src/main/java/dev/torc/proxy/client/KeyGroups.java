@@ -7,6 +7,8 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.topology.Placement;
+import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.PlacementRules;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
 import java.util.Arrays;
@@ -33,10 +35,7 @@ final class KeyGroups {
                     .group(words.address(1), words.length(1)); // shard channels have slots like keys
         }
         if (!KeyFinder.find(spec, words, keys)) {
-            int database = client.state().database;
-            boolean mayBuildKeys =
-                    spec.hasMovableKeys() && client.loop().proxy().whole().has(database);
-            return mayBuildKeys ? WholeDatabases.homeOf(database) : ClientRequest.ANY_GROUP;
+            return spec.hasMovableKeys() ? groupWithoutKeys(spec, words, client) : ClientRequest.ANY_GROUP;
         }
         int group = groupOfKey(0, words, client);
         for (int i = 1; i < keys.count(); i++) {
@@ -45,6 +44,28 @@ final class KeyGroups {
             }
         }
         return group;
+    }
+
+    /** A script may build the names of its keys. If nothing tells which, it runs with the database's oldest rule. */
+    private static int groupWithoutKeys(CommandSpec spec, CommandWords words, Client client) {
+        int database = client.state().database;
+        Placement placement = client.loop().placement();
+        Homes homes = placement.homes();
+        int slot = client.loop().proxy().homeOfWhole(placement, database);
+        if (slot == Homes.NO_SLOT && homes.hasRules(database) && spec.group().equals("scripting")) {
+            int first = Homes.SCRIPT_ARGUMENTS;
+            slot = homes.ofScript(
+                    database,
+                    words.count() - first,
+                    i -> homes.ofRule(database, words.address(first + i), words.length(first + i)));
+            if (slot == Homes.NO_SLOT) {
+                slot = homes.rules().of(database).stream()
+                        .mapToInt(PlacementRules.Group::slot)
+                        .findFirst()
+                        .orElse(Homes.NO_SLOT);
+            }
+        }
+        return slot == Homes.NO_SLOT ? ClientRequest.ANY_GROUP : slot;
     }
 
     /** Returns the hashes of the keys that a command may write, for {@link WrittenKeys}. */
@@ -57,9 +78,10 @@ final class KeyGroups {
     }
 
     private static int group(CommandWords words, int key, Client client) {
-        int group = client.loop().placement().group(words.address(key), words.length(key));
+        int database = client.state().database;
+        int group = client.loop().placement().group(database, words.address(key), words.length(key));
         // A route may have sent the key to a pool, whose groups lie above the cluster's slots.
-        return group < Slots.COUNT ? client.loop().proxy().whole().home(client.state().database, group) : group;
+        return group < Slots.COUNT && client.loop().proxy().whole().has(database) ? WholeDatabases.homeOf(database) : group;
     }
 
     /** Returns the error for a command whose keys are of several groups. */

@@ -9,7 +9,7 @@ import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import dev.torc.store.KeyspaceWalks;
-import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.store.hashing.Homes;
 import java.util.List;
 
 /** Sends each call of SCAN to the node that its cursor names. {@link ScanPage} tells the two ways. */
@@ -46,13 +46,24 @@ final class KeyScans {
         request.readOnly = true;
         request.needsPrimary = true;
         // Wrong options go with SCAN, so that the node names the mistake.
-        if (placement.isCluster() && (number == 0 || cursor.bySlots()) && count != MALFORMED) {
-            WholeDatabases whole = loop.proxy().whole();
+        boolean isOfRules = ScanCursor.isOfRules(number, shards.size());
+        if (placement.isCluster() && (number == 0 || cursor.bySlots() || isOfRules) && count != MALFORMED) {
             int database = client.state().database;
-            request.group = whole.home(database, (int) KeyspaceWalks.slotOfCursor(cursor.position()));
-            request.merge =
-                    ScanPage.ofSlots(whole.has(database), placement.connected().size(), shards.size());
-            encoder.word("CLUSTERSCAN").word(ClusterCursor.shortText(cursor.node(), request.group, cursor.position()));
+            int whole = loop.proxy().homeOfWhole(placement, database);
+            request.merge = ScanPage.ofSlots(
+                    whole != Homes.NO_SLOT, placement.connected().size(), shards.size());
+            encoder.word("CLUSTERSCAN");
+            if (isOfRules) {
+                int mark = ScanCursor.ruleMarkOf(number);
+                int[] homes = placement.homes().slotsOfRules(database);
+                int index = ScanCursor.ruleIndex(mark);
+                request.group = index < homes.length ? homes[index] : 0; // a node restarts a pass that does not fit
+                encoder.word(ClusterCursor.ofRules(mark, request.group, ScanCursor.roundedForRules(number))
+                        .text());
+            } else {
+                request.group = whole != Homes.NO_SLOT ? whole : (int) KeyspaceWalks.slotOfCursor(cursor.position());
+                encoder.word(ClusterCursor.shortText(cursor.node(), request.group, cursor.position()));
+            }
         } else {
             ScanCursor at = cursor.bySlots() ? ScanCursor.of(0) : cursor;
             int shard = Math.min(at.node(), shards.size() - 1);

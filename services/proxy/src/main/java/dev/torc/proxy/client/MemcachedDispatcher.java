@@ -99,7 +99,7 @@ final class MemcachedDispatcher {
     }
 
     private int group() {
-        return loop.placement().group(request.keyAddress(), request.keyLength());
+        return loop.placement().group(0, request.keyAddress(), request.keyLength());
     }
 
     private void say(MemcachedClient client, String line) {

@@ -10,6 +10,7 @@ import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.KeylessProcess;
 import dev.torc.server.hosting.LocalHosting;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.transport.Connection;
 import java.util.List;
@@ -122,6 +123,13 @@ public final class ProxyState {
     /** Returns the cluster's whole databases, as a node has told them when a client first selected one. */
     WholeDatabases whole() {
         return whole;
+    }
+
+    /** Returns the home slot of a database that is pinned or has a rule for all keys, or {@link Homes#NO_SLOT}. */
+    int homeOfWhole(Placement current, int database) {
+        return whole.has(database)
+                ? WholeDatabases.homeOf(database)
+                : current.homes().ofWhole(database);
     }
 
     void whole(WholeDatabases told) {

@@ -62,7 +62,7 @@ final class MultiGet {
         do {
             long key = request.keyAddress();
             int length = request.keyLength();
-            int group = placement.group(key, length);
+            int group = placement.group(0, key, length);
             Owner owner = new Owner(group, placement.standIn(group, key, length));
             Part part = open.get(owner);
             if (part == null || part.isFull()) {

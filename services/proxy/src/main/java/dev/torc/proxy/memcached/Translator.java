@@ -121,7 +121,7 @@ public final class Translator {
     private void send(Merge reply, Placement placement, Sender to) {
         // On Torc's nodes "gets" may write: an entry gets its unique number when a client first asks for it.
         boolean readOnly = request.isReading() || placement.isMemcached() && request.verb() == Verb.GETS;
-        int group = placement.group(request.keyAddress(), request.keyLength());
+        int group = placement.group(0, request.keyAddress(), request.keyLength());
         NodeAddress standIn = placement.standIn(group, request.keyAddress(), request.keyLength());
         to.sendToGroup(encoder, reply, group, standIn, readOnly);
     }

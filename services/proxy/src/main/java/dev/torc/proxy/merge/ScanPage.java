@@ -82,6 +82,9 @@ public final class ScanPage implements Merge {
             return ScanCursor.number(false, shard, Long.parseUnsignedLong(ofNode));
         }
         ClusterCursor next = Objects.requireNonNull(ClusterCursor.parse(ofNode));
+        if (next.isOfRules()) {
+            return ScanCursor.ofRules(next.ruleMark(), next.position());
+        }
         boolean beginsSlot = next.position() == 0 && !isPinned;
         return ScanCursor.number(
                 true, next.shortProcess(), beginsSlot ? KeyspaceWalks.cursorOfSlot(next.slot()) : next.position());

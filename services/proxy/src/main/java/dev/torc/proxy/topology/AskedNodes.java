@@ -245,7 +245,7 @@ public final class AskedNodes implements TopologySource {
                     .toList();
             ranges.add(new ClusterPlacement.Range(range.first(), range.last(), address(range.primary()), replicas));
         }
-        return ClusterPlacement.of(ranges);
+        return ClusterPlacement.of(ranges).withRules(SlotMap.homes(reply).text());
     }
 
     private static NodeAddress address(Node node) {

@@ -1,6 +1,8 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,6 +18,7 @@ public final class ClusterPlacement implements Placement {
     private final List<Shard> shards;
     private final boolean isUndivided;
     private final boolean hasZone;
+    private final Homes homes;
     private final @Nullable Shard channelShard;
 
     private ClusterPlacement(
@@ -23,7 +26,9 @@ public final class ClusterPlacement implements Placement {
             List<Shard> shards,
             boolean isUndivided,
             @Nullable Shard channelShard,
-            boolean hasZone) {
+            boolean hasZone,
+            Homes homes) {
+        this.homes = homes;
         this.hasZone = hasZone;
         this.channelShard = channelShard;
         this.isUndivided = isUndivided;
@@ -53,17 +58,28 @@ public final class ClusterPlacement implements Placement {
                     range.primary, primary -> new Shard(range.first, primary, range.replicas, range.reader));
             Arrays.fill(bySlot, range.first, range.last + 1, shard);
         }
-        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()), false, null, false);
+        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()), false, null, false, Homes.NONE);
     }
 
     /** Returns this placement for a cluster whose only shard accepts keys of any slots together. */
     ClusterPlacement undivided() {
-        return new ClusterPlacement(bySlot, shards, true, channelShard, hasZone);
+        return new ClusterPlacement(bySlot, shards, true, channelShard, hasZone, homes);
     }
 
     /** Returns this placement for a proxy with a zone. */
     public ClusterPlacement withZone() {
-        return new ClusterPlacement(bySlot, shards, isUndivided, channelShard, true);
+        return new ClusterPlacement(bySlot, shards, isUndivided, channelShard, true, homes);
+    }
+
+    /** Returns this placement with placement rules, given as {@link Homes#text}. */
+    public ClusterPlacement withRules(String rules) {
+        Homes ruled = Homes.of(WholeDatabases.NONE, rules);
+        return new ClusterPlacement(bySlot, shards, isUndivided, channelShard, hasZone, ruled);
+    }
+
+    @Override
+    public Homes homes() {
+        return homes;
     }
 
     @Override
@@ -81,7 +97,8 @@ public final class ClusterPlacement implements Placement {
                         .filter(shard -> shard.primary().equals(primary))
                         .findAny()
                         .orElse(null),
-                hasZone);
+                hasZone,
+                homes);
     }
 
     @Override
@@ -97,6 +114,11 @@ public final class ClusterPlacement implements Placement {
     @Override
     public int group(long key, int length) {
         return Slots.of(key, length);
+    }
+
+    @Override
+    public int group(int database, long key, int length) {
+        return homes.of(database, Slots.of(key, length), key, length);
     }
 
     @Override
@@ -124,6 +146,7 @@ public final class ClusterPlacement implements Placement {
         return other instanceof ClusterPlacement that
                 && isUndivided == that.isUndivided
                 && hasZone == that.hasZone
+                && homes.equals(that.homes)
                 && Objects.equals(channelShard, that.channelShard)
                 && Arrays.equals(bySlot, that.bySlot);
     }

@@ -1,5 +1,6 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.store.hashing.Homes;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,18 @@ import org.jspecify.annotations.Nullable;
  * Immutable.
  */
 public interface Placement {
-    /** Returns the group of a key. */
+    /** Returns the group of a name by its hash alone, as for a shard channel. */
     int group(long key, int length);
+
+    /** Returns the group of a key in a database, which a placement rule may decide. */
+    default int group(int database, long key, int length) {
+        return group(key, length);
+    }
+
+    /** Returns the cluster's placement rules. They lack pinned databases, which only the nodes know. */
+    default Homes homes() {
+        return Homes.NONE;
+    }
 
     /** Returns the shard that serves a group, or null if none does at the moment. */
     @Nullable Shard shard(int group);

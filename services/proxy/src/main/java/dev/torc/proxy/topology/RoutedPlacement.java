@@ -1,6 +1,7 @@
 package dev.torc.proxy.topology;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.Homes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,6 +69,17 @@ public final class RoutedPlacement implements Placement {
     }
 
     @Override
+    public int group(int database, long key, int length) {
+        int target = target(key, length);
+        return target << GROUP_BITS | targets.get(target).group(database, key, length);
+    }
+
+    @Override
+    public Homes homes() {
+        return targets.getFirst().homes();
+    }
+
+    @Override
     public @Nullable NodeAddress standIn(int group, long key, int length) {
         return server(help.get(group >> GROUP_BITS).standIn, key, length);
     }
@@ -82,7 +94,7 @@ public final class RoutedPlacement implements Placement {
             return null;
         }
         Placement placement = targets.get(target);
-        Shard shard = placement.shard(placement.group(key, length));
+        Shard shard = placement.shard(placement.group(0, key, length));
         return shard == null ? null : shard.primary();
     }
 

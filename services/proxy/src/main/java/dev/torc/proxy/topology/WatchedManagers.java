@@ -159,7 +159,7 @@ public final class WatchedManagers implements TopologySource {
                 ranges.add(new ClusterPlacement.Range(slots.first(), slots.last(), primary, replicas, reader));
             }
         }
-        ClusterPlacement found = ClusterPlacement.of(ranges);
+        ClusterPlacement found = ClusterPlacement.of(ranges).withRules(topology.placement());
         found = zone == null ? found : found.withZone();
         if (!ranges.isEmpty() && found.shards().size() <= COUNTED_SHARDS_MAX) {
             found = found.withChannelsAt(ranges.getFirst().primary());

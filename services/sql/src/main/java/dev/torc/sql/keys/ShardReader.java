@@ -6,12 +6,12 @@ import dev.torc.nodes.KeyScan;
 import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
-import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,10 @@ public final class ShardReader implements KeySource {
             this.selection = selection;
             this.owners = owners;
             Set<String> names = selection.names();
-            int slot = selection.narrowest().slot();
+            int database = Objects.requireNonNullElse(shards.database(), 0);
+            boolean tagTellsShard =
+                    !owners.homes().hasRules(database) || owners.homes().isWhole(database);
+            int slot = tagTellsShard ? selection.narrowest().slot() : -1;
             List<Node> scanned = slot < 0 ? owners.primaries() : List.of(owners.primary(shards.database(), slot));
             scan = new KeyScan(
                     names == null ? scanned : List.of(),
@@ -56,7 +59,7 @@ public final class ShardReader implements KeySource {
             for (String name : names == null ? Set.<String>of() : names) {
                 byte[] key = name.getBytes(UTF_8);
                 namesLeft
-                        .computeIfAbsent(owners.primary(shards.database(), Slots.of(key)), _ -> new ArrayList<>())
+                        .computeIfAbsent(owners.primaryOf(shards.database(), key), _ -> new ArrayList<>())
                         .add(key);
             }
         }

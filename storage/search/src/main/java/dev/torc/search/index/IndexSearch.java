@@ -186,7 +186,8 @@ final class IndexSearch {
 
     private boolean isInScope(int number) {
         deadline.spend(1);
-        if (scope.slots() instanceof IntPredicate slots && !slots.test(Hasher.slot(documents.hash(number)))) {
+        if (scope.slots() instanceof Scope.Owned owned
+                && !owned.test(Hasher.slot(documents.hash(number)), () -> documents.name(number))) {
             return false;
         }
         Predicate<String> keys = scope.keys();

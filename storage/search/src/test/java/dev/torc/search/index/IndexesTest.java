@@ -195,7 +195,7 @@ class IndexesTest {
         fillAndIndex(10);
         int[] slot = new int[1];
         store.locked("doc:1", (_, key) -> slot[0] = key.slot());
-        Scope scope = new Scope(key -> !key.equals("doc:0"), each -> each != slot[0], Deadline.never());
+        Scope scope = new Scope(key -> !key.equals("doc:0"), (each, _) -> each != slot[0], Deadline.never());
         SearchIndex index = store.index("i");
         assertThat(index.search(store.parse("i", "*"), scope, Matches::skipRest))
                 .isEqualTo(8);

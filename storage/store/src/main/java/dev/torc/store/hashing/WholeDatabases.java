@@ -1,16 +1,12 @@
 package dev.torc.store.hashing;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Pinned (whole) databases, whose keys all stay on one shard. Immutable.
- *
- * <p>Each key has a <em>home slot</em>, and the shard that owns this slot serves the key, moves it and backs it up. The
- * home slot is the key's hash slot, except in a whole database: there all keys have the same one, the slot of the
- * database's number. A key keeps its name, its hash and its partition, so only code that asks who owns a key needs this
- * class.
+ * Pinned (whole) databases: each has a built-in placement rule for the empty prefix, whose {@linkplain Homes home slot}
+ * is the slot of the database's number. Immutable.
  *
  * <p>Whole databases are numbered from 16 on. A server has none of these by default, so they are empty when they are
  * added, and a node that does not know of them refuses their data.
@@ -66,13 +62,7 @@ public final class WholeDatabases {
         return db != other && (has(db) || has(other));
     }
 
-    /** Returns the home slot of a key. */
-    public int home(int db, int hashSlot) {
-        return has(db) ? homeOf(db) : hashSlot;
-    }
-
-    /** Returns the hash slots in which the keys of some home slots may lie. */
-    public SlotSet hashSlots(SlotSet homes) {
-        return Arrays.stream(HOMES, 0, count).anyMatch(homes::contains) ? SlotSet.ALL : homes;
+    static PlacementRules.Group ruleOf(int db) {
+        return new PlacementRules.Group(db, homeOf(db), new PlacementRules.Names(List.of(""), List.of()));
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.store.notes;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
@@ -49,6 +50,15 @@ public final class SparedKeys {
         }
     }
 
+    /**
+     * Returns the slot under which a key is spared. In a pinned database this is the hash slot, as in stored notes of
+     * all format levels.
+     */
+    public static int slotOf(Homes homes, int db, int hashSlot, long key, int length) {
+        return homes.pinned().has(db) ? hashSlot : homes.of(db, hashSlot, key, length);
+    }
+
+    /** @param slot the result of {@link #slotOf} */
     public boolean has(long key, int length, int slot) {
         if (slots.contains(slot)) {
             return true;
@@ -62,9 +72,9 @@ public final class SparedKeys {
     }
 
     /** @param own this process's hasher, whose seed must not leave it */
-    public void add(Key key, Hasher own) {
+    public void add(Key key, int slot, Hasher own) {
         Part part = part(own.valueSeed());
-        part.hashes.add(part.hasher.hash(key.address(), key.length(), key.slot()));
+        part.hashes.add(part.hasher.hash(key.address(), key.length(), slot));
     }
 
     private Part part(long seed) {

@@ -19,6 +19,9 @@ final class Attribute {
     /** The pattern of {@code maxmemory-spared-keys} on all servers matches keys with this prefix. */
     static final String SPARED = "spared:";
 
+    /** A placement rule covers this prefix on the paths whose clusters move or save keys by slot. */
+    static final String RULED = "ruled:";
+
     static final int OTHER_DATABASE = 3;
 
     /** The first whole database whose home slot is among the first slots that a second shard gets. */
@@ -88,6 +91,11 @@ final class Attribute {
             ofKeys("matched meanwhile in a whole database", STRING)
                     .database(WHOLE_DATABASE)
                     .meanwhile(MATCH),
+            ofKeys("placement rule").twice().prefix(RULED).then(TTL, TAG).proof(INVALIDATE),
+            ofKeys("matched and then written under a placement rule", STRING)
+                    .prefix(RULED)
+                    .meanwhile(MATCH, "SET $ later"),
+            ofKeys("matched meanwhile under a placement rule", STRING).prefix(RULED).meanwhile(MATCH),
             ofKeys("all of a string", STRING)
                     .twice()
                     .first(FLAGS)

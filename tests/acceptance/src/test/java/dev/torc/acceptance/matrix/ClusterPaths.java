@@ -91,7 +91,12 @@ final class ClusterPaths {
                 firstSlots(cluster.torc("add-shard --dry-run --json").finish());
         Iterator<String> tags = tagsOf(slots);
         assertThat(slots).contains(WholeDatabases.homeOf(Attribute.WHOLE_DATABASE));
+        // The group keeps the home slot that its first name has given it.
+        String first = tags.next();
+        source.expect("TORC PLACEMENT ADD 0 KEY " + first);
+        source.expect("TORC PLACEMENT ADD 0 KEY " + first + " PREFIX " + Attribute.RULED);
         play.story.rows.stream()
+                .filter(row -> !row.attribute.prefix.equals(Attribute.RULED))
                 .filter(row -> row.attribute.database != Attribute.WHOLE_DATABASE)
                 .forEach(row -> play.client.rename(row, row.key().replace("{", "{" + tags.next() + "}")));
         List<List<String>> lastSlot = List.of(
@@ -168,7 +173,8 @@ final class ClusterPaths {
     static Arrival backup(Play play) throws Exception {
         Server source = Cluster.start(play, 0).node();
         Server target = Cluster.start(play, 0).node();
-        play.fill(whenServing(source));
+        whenServing(source).expect("TORC PLACEMENT ADD 0 PREFIX " + Attribute.RULED);
+        play.fill(source);
         Tool backup =
                 play.keep(new Tool("backup --server " + source.address() + " --to '" + play.folder("backups") + "'"));
         play.write(source, 1);

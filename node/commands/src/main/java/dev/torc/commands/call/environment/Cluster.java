@@ -1,6 +1,8 @@
 package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.store.hashing.PlacementRules;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster that this server belongs to, as commands see it. Any thread. */
@@ -39,6 +41,20 @@ public interface Cluster {
     /** Returns the links to shards that fetch slots from this node. */
     default SlotLinks slotLinks() {
         return SlotLinks.NONE;
+    }
+
+    /**
+     * Adds or removes placement rules in the background.
+     *
+     * @param done gets the error to reply, or an empty string once all nodes apply the change
+     */
+    default void place(boolean adds, int db, PlacementRules.Names names, Consumer<String> done) {
+        done.accept("ERR this cluster has no managers");
+    }
+
+    /** Undoes the change of placement rules that is under way, like {@link #place}. */
+    default void cancelPlacing(Consumer<String> done) {
+        done.accept("");
     }
 
     /**

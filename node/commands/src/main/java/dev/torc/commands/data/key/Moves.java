@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.EntryMoves;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 
 /** RENAME, MOVE and COPY. */
@@ -49,7 +50,7 @@ final class Moves {
             throw new CommandException(Errors.notInCluster("MOVE"));
         }
         Key key = call.key(1, new Key());
-        int target = database(call, 2);
+        int target = database(call, 2, 1);
         if (target == call.db()) {
             throw new CommandException(KeyErrors.SAME_OBJECT);
         }
@@ -66,8 +67,8 @@ final class Moves {
         return call.server().cluster() != null && call.server().databases() == 1;
     }
 
-    /** Returns the database in argument {@code i}. */
-    private static int database(Call call, int i) {
+    /** Returns the database in argument {@code i}, which is to get the key in argument {@code key}. */
+    private static int database(Call call, int i, int key) {
         int db = call.requireInt(i);
         // Where there is only database 0, the caller says so.
         int databases = isClusterWithOneDatabase(call)
@@ -76,7 +77,10 @@ final class Moves {
         if (db < 0 || db >= databases) {
             throw new CommandException(Errors.DB_OUT_OF_RANGE);
         }
-        if (call.server().areApart(call.db(), db)) {
+        Homes homes = call.keyspace().homes();
+        if (call.server().areApart(call.db(), db)
+                && (homes.pinned().areApart(call.db(), db)
+                        || homes.of(db, call.key(key)) != homes.of(call.db(), call.key(key)))) {
             throw new CommandException(Errors.CROSS_SLOT);
         }
         return db;
@@ -89,7 +93,7 @@ final class Moves {
             if (call.is(i, "replace")) {
                 replace = true;
             } else if (call.is(i, "db") && i + 1 < call.count()) {
-                target = database(call, ++i);
+                target = database(call, ++i, 2);
             } else {
                 throw new CommandException(Errors.SYNTAX);
             }

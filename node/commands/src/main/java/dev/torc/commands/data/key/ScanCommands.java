@@ -11,7 +11,6 @@ import dev.torc.protocol.text.Glob;
 import dev.torc.store.Keyspace;
 import dev.torc.store.KeyspaceWalks;
 import dev.torc.store.Record;
-import dev.torc.store.hashing.Slots;
 import java.util.HexFormat;
 
 /** SCAN, KEYS and RANDOMKEY. */
@@ -44,8 +43,12 @@ final class ScanCommands {
         if (!cursor.bySlots()) {
             return 0;
         }
-        return cursor.node() == shortProcess(call)
-                ? cursor.position()
+        if (cursor.node() == shortProcess(call)) {
+            return cursor.position();
+        }
+        // A scan that began with several shards has left the keys under placement rules for its end.
+        return call.keyspace().homes().hasRules(call.db())
+                ? 0
                 : KeyspaceWalks.cursorOfSlot((int) KeyspaceWalks.slotOfCursor(cursor.position()));
     }
 
@@ -65,7 +68,7 @@ final class ScanCommands {
         Cluster cluster = call.server().cluster();
         Keyspace keyspace = call.keyspace();
         return (pattern == 0 || Glob.matches(call.address(pattern), call.length(pattern), key, length, false))
-                && (cluster == null || cluster.view().has(keyspace.whole().home(call.db(), Slots.of(key, length))))
+                && (cluster == null || cluster.view().has(keyspace.homeOf(call.db(), record)))
                 && !keyspace.isOutdated(call.db(), record, call.nowMs());
     }
 

@@ -122,7 +122,7 @@ final class Sort {
     /** Whether patterns may lead to keys of other nodes: in a cluster, unless one shard has the whole database. */
     private boolean isInCluster() {
         return call.server().cluster() instanceof Cluster cluster
-                && !call.keyspace().whole().has(call.db())
+                && !call.keyspace().homes().isWhole(call.db())
                 && !(call.server().settings().cluster.multiSlotCommands.isOn()
                         && cluster.view().shards().size() == 1);
     }

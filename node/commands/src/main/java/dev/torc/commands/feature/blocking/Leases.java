@@ -373,7 +373,7 @@ public final class Leases {
     public void forget(Keyspace keyspace, SlotSet slots) {
         keyspace.forEachPartition(partition -> {
             for (Lease lease : List.copyOf(leasesOf(partition).byAge)) {
-                if (slots.contains(keyspace.whole().home(lease.key.db, Hasher.slot(lease.key.hash)))) {
+                if (slots.contains(keyspace.homes().of(lease.key.db, lease.key.name))) {
                     end(lease);
                 }
             }

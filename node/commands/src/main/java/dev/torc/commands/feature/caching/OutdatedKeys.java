@@ -45,7 +45,7 @@ public final class OutdatedKeys {
             for (PatternWalk walk : waiting) {
                 // COPY and MOVE write to another database.
                 boolean mayMeet = writes || walk.note.db() == call.db();
-                if (mayMeet && walk.outdates(key) && !clearAway(walk, partition, writes)) {
+                if (mayMeet && walk.outdates(key, call.keyspace().homes()) && !clearAway(walk, partition, writes)) {
                     return false;
                 }
             }

@@ -224,7 +224,7 @@ public final class PatternInvalidations implements WaitingPatterns {
     public boolean outdates(Partition partition, int db, Key key, long nowMs) {
         for (PatternWalk walk : walks()) {
             if (walk.note.db() == db
-                    && walk.outdates(key)
+                    && walk.outdates(key, keyspace.homes())
                     && deletion.isOlder(partition, db, key, walk.note.number(), nowMs)) {
                 return true;
             }
@@ -235,7 +235,7 @@ public final class PatternInvalidations implements WaitingPatterns {
     @Override
     public void wasMissing(int db, Key key) {
         for (PatternWalk walk : walks()) {
-            if (walk.note.db() == db && walk.outdates(key)) {
+            if (walk.note.db() == db && walk.outdates(key, keyspace.homes())) {
                 spare(walk, key);
             }
         }
@@ -257,7 +257,7 @@ public final class PatternInvalidations implements WaitingPatterns {
     /** Lets a key's later values stay. Returns false if there is no room to remember it. Its partition is locked. */
     boolean spare(PatternWalk walk, Key key) {
         if (keyspace.notes().spared().room() > 0) {
-            walk.spared.add(key, keyspace.hasher());
+            walk.spared.add(key, walk.slotOf(key, keyspace.homes()), keyspace.hasher());
             return true;
         }
         warnIfFull(walk);
@@ -357,7 +357,7 @@ public final class PatternInvalidations implements WaitingPatterns {
                     return false;
                 }
                 // If the pattern has come again, its next walk knows which keys were written since.
-                if (isWaiting(walk) && walk.outdates(key) && delete(walk, partition, key, nowMs)) {
+                if (isWaiting(walk) && walk.outdates(key, keyspace.homes()) && delete(walk, partition, key, nowMs)) {
                     walk.deleted++;
                 }
                 return true;

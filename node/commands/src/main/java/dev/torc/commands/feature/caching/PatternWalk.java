@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.protocol.text.Glob;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.SparedKeys;
@@ -37,8 +38,12 @@ final class PatternWalk {
     }
 
     /** Returns whether a key's value in the pattern's database is out of date. The key's partition is locked. */
-    boolean outdates(Key key) {
+    boolean outdates(Key key, Homes homes) {
         return Glob.matches(pattern, key.address(), key.length(), false)
-                && !spared.has(key.address(), key.length(), key.slot());
+                && !spared.has(key.address(), key.length(), slotOf(key, homes));
+    }
+
+    int slotOf(Key key, Homes homes) {
+        return SparedKeys.slotOf(homes, note.db(), key.slot(), key.address(), key.length());
     }
 }

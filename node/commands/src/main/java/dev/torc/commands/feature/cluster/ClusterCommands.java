@@ -40,6 +40,7 @@ public final class ClusterCommands {
                 .on("cluster|replicas", inCluster(NodeLines::replicas))
                 .on("cluster|slaves", inCluster(NodeLines::replicas))
                 .on("cluster|count-failure-reports", inCluster(NodeLines::failureReports))
+                .on("torc|placement", PlacementCommand::run)
                 // Torc's nodes have no links to each other, only to managers.
                 .on("cluster|links", inCluster((call, view) -> call.reply().array(0)))
                 .on("cluster|keyslot", inCluster((call, view) -> call.reply().integer(Hasher.slot(call.hash(2)))))

@@ -13,12 +13,27 @@ import org.jspecify.annotations.Nullable;
  * <p>A proxy keeps the cursor in a number, which has room for three digits of the process. It writes a tilde before the
  * position. Servers that would not know themselves by these digits refuse such a cursor.
  *
- * @param process names the process in whose order of keys the position counts; {@code 0} at the start of a slot
+ * @param process names the process in whose order of keys the position counts; {@code 0} at the start of a slot; {@code r}
+ *     and a mark in a {@link RuledScan}
  * @param position a cursor of SCAN within the slot
  */
 public record ClusterCursor(String process, int slot, long position) {
     private static final Pattern FORM = Pattern.compile("([^{}]*)-\\{[^}]*}-~?(\\d{1,18})");
     private static final int SHORT_DIGITS = 3;
+
+    private static final Pattern OF_RULES = Pattern.compile("r\\d{1,6}");
+
+    public static ClusterCursor ofRules(int mark, int slot, long position) {
+        return new ClusterCursor("r" + mark, slot, position);
+    }
+
+    public boolean isOfRules() {
+        return OF_RULES.matcher(process).matches();
+    }
+
+    public int ruleMark() {
+        return Integer.parseInt(process.substring(1));
+    }
 
     static ClusterCursor startOf(int slot) {
         return new ClusterCursor("0", slot, 0);
@@ -47,7 +62,7 @@ public record ClusterCursor(String process, int slot, long position) {
         return HexFormat.of().toHexDigits(shortProcess, SHORT_DIGITS) + "-{" + Slots.tagFor(slot) + "}-~" + position;
     }
 
-    String text() {
+    public String text() {
         return process + "-{" + Slots.tagFor(slot) + "}-" + position;
     }
 }

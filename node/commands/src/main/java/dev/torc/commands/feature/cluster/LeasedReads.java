@@ -224,7 +224,7 @@ public final class LeasedReads {
     }
 
     private int homeOf(Key of) {
-        return server.keyspace().whole().home(call.db(), of.slot());
+        return server.keyspace().homes().of(call.db(), of);
     }
 
     /** Returns false if the command is postponed. */

@@ -7,6 +7,7 @@ import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ClusterView.SlotRange;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.WholeDatabases;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +44,7 @@ final class ShardReplies {
         }
         runs.sort(Comparator.comparingInt(run -> run.slots.first()));
         reply.array(runs.size());
+        String rules = call.keyspace().homes().text();
         for (Run run : runs) {
             // A client would send reads to a failed replica. The primary always comes first, failed or not.
             List<Node> replicas = run.shard.replicas().stream()
@@ -51,13 +53,18 @@ final class ShardReplies {
             reply.array(3L + replicas.size());
             reply.integer(run.slots.first());
             reply.integer(run.slots.last());
-            endpoint(run.shard.primary());
-            replicas.forEach(this::endpoint);
+            endpoint(run.shard.primary(), rules);
+            replicas.forEach(replica -> endpoint(replica, ""));
+            rules = "";
         }
     }
 
-    /** Writes the preferred endpoint, the port, the id, and the other names of the node. */
-    private void endpoint(Node node) {
+    /**
+     * Writes the preferred endpoint, the port, the id, and the other names of the node.
+     *
+     * @param rules the placement rules, which only the first node of the reply has
+     */
+    private void endpoint(Node node, String rules) {
         reply.array(4);
         reply.bulkOrNull(endpoints.host(node));
         reply.integer(endpoints.port(node));
@@ -65,8 +72,11 @@ final class ShardReplies {
         boolean address = !endpoints.prefers("ip");
         boolean name = !endpoints.prefers("hostname") && !node.hostname().isEmpty();
         boolean zone = !node.zone().isEmpty();
-        int whole = call.keyspace().whole().count();
-        reply.map((address ? 1 : 0) + (name ? 1 : 0) + (zone ? 1 : 0) + (whole > 0 ? 1 : 0));
+        int whole = call.keyspace().homes().pinned().count();
+        reply.map((address ? 1 : 0) + (name ? 1 : 0) + (zone ? 1 : 0) + (whole > 0 ? 1 : 0) + (rules.isEmpty() ? 0 : 1));
+        if (!rules.isEmpty()) {
+            reply.field(Homes.FIELD, rules);
+        }
         if (whole > 0) {
             reply.field(WholeDatabases.FIELD, Integer.toString(whole));
         }

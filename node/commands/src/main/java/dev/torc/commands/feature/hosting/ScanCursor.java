@@ -7,6 +7,7 @@ package dev.torc.commands.feature.hosting;
  * <pre>
  *   bit  52   51        50        49 … 12                   11 … 0
  *        0    the node's cursor, 40 bits                    node
+ *        0    its upper 32 bits, and a mark of 19 bits with a 1 inserted as bit 11: keys under placement rules
  *        1    bySlots   rounded   its upper 38 bits of 52   node
  * </pre>
  *
@@ -28,6 +29,11 @@ public record ScanCursor(boolean bySlots, int node, long position, boolean isRou
     private static final long BY_SLOTS = 1L << 51;
     private static final long ROUNDED = 1L << 50;
 
+    private static final int RULES_BIT = 11;
+    private static final int RULES_DROPPED_BITS = 20;
+    private static final int DIGEST_MASK = (1 << RULES_BIT) - 1;
+    private static final int RULE_INDEX_MASK = 0xFF;
+
     public static final int SHARDS_MAX = 1 << NODE_BITS;
 
     /** The least COUNT behind a rounded cursor. A page of the repeated keys alone would lead to the same cursor. */
@@ -41,6 +47,35 @@ public record ScanCursor(boolean bySlots, int node, long position, boolean isRou
         }
         long position = (number & ROUNDED - 1) >>> NODE_BITS << DROPPED_BITS;
         return new ScanCursor((number & BY_SLOTS) != 0, node, position, (number & ROUNDED) != 0);
+    }
+
+    /** Whether a client's cursor is that of the keys under placement rules. No Torc cluster has 2,048 shards. */
+    public static boolean isOfRules(long number, int shards) {
+        return shards <= 1 << RULES_BIT && number >>> 52 == 0 && (number & 1 << RULES_BIT) != 0;
+    }
+
+    /** Returns the client's cursor for a {@link #ruleMark} and a position that is {@link #roundedForRules}. */
+    public static long ofRules(int mark, long position) {
+        return position | (long) ruleIndex(mark) << NODE_BITS | 1 << RULES_BIT | mark & DIGEST_MASK;
+    }
+
+    /** Returns the {@link #ruleMark} in a cursor that {@link #isOfRules}. */
+    public static int ruleMarkOf(long number) {
+        return (int) (number >>> NODE_BITS & RULE_INDEX_MASK) << RULES_BIT | (int) number & DIGEST_MASK;
+    }
+
+    /** Combines the index of a home slot among those of a database's rules with the upper bits of a digest. */
+    public static int ruleMark(int index, int digest) {
+        return index << RULES_BIT | digest >>> Integer.SIZE - RULES_BIT;
+    }
+
+    public static int ruleIndex(int mark) {
+        return mark >>> RULES_BIT;
+    }
+
+    /** Rounds a position down to the bits that {@link #ofRules} keeps. Also returns the position in such a cursor. */
+    public static long roundedForRules(long position) {
+        return position >>> RULES_DROPPED_BITS << RULES_DROPPED_BITS;
     }
 
     /** Whether a server's cursor fits into a client's. That of another proxy may not. */

@@ -228,7 +228,7 @@ final class Exchange {
         if (view.isPrimary()) {
             return false;
         }
-        int slot = call.keyspace().whole().home(call.db(), key().slot());
+        int slot = call.keyspace().homes().of(call.db(), key());
         call.reply().error(LeasedReads.of(call).redirect(view, slot));
         return true;
     }

@@ -47,7 +47,7 @@ final class MarksCommand {
             Marks news = Marks.parse(call.text(5));
             requireNoFuture(news, call.nowMs());
             after = raises ? before.with(news) : before.afterGap(news, partitions(call, 6));
-            if (!call.text(4).equals(marks.token()) || raises && !before.fit(after.log())) {
+            if (!call.text(4).equals(marks.token()) || marks.awaitsKeys() || raises && !before.fit(after.log())) {
                 throw new CommandException(
                         "CHANGED this shard has other data now (expected: its present token and log)");
             }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
@@ -24,6 +25,9 @@ final class ShardsCommand {
             return;
         }
         ClusterView view = cluster.view();
+        if (view.shards().size() > 1 && call.keyspace().homes().hasRules(RegionCommands.DB)) {
+            throw new CommandException(RegionErrors.PLACEMENT_RULES);
+        }
         ClusterEndpoints endpoints = new ClusterEndpoints(call.server().settings().cluster, call.client());
         reply.array(view.shards().size());
         for (int i = 0; i < view.shards().size(); i++) {

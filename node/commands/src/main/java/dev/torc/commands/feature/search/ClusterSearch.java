@@ -6,7 +6,6 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.hashing.Slots;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -124,7 +123,7 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
         ClusterView view = Objects.requireNonNull(server.cluster()).view();
         IdentityHashMap<ClusterView.Shard, List<String>> byShard = new IdentityHashMap<>();
         for (String key : keys) {
-            ClusterView.Shard owner = view.owner(Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
+            ClusterView.Shard owner = view.owner(server.keyspace().homes().ofLatin1(StoredIndexes.DB, key));
             if (owner != null) {
                 byShard.computeIfAbsent(owner, _ -> new ArrayList<>()).add(key);
             }

@@ -165,7 +165,7 @@ final class DocumentDeletion {
                     new Key().set(copy.address(), name.length(), call.keyspace().hasher());
             Cluster cluster = call.server().cluster();
             Partition partition = call.partition(key);
-            if ((cluster == null || cluster.view().has(key.slot()))
+            if ((cluster == null || cluster.view().has(call.keyspace().homes().of(StoredIndexes.DB, key)))
                     && LocalRegion.of(call.server()).mayWrite(key)
                     && isDocument(call, partition, key)) {
                 partition.delete(StoredIndexes.DB, key);

@@ -6,6 +6,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
@@ -18,12 +19,14 @@ import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SchemaParser;
 import dev.torc.search.schema.SearchException;
 import dev.torc.settings.SearchSettings;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.notes.IndexDefinition;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A server's indexes and their threads. It is made with the first index or the first search. Any thread. */
@@ -148,10 +151,16 @@ public final class SearchState {
     /** Returns the scope of a search in this shard's present slots. A null user may read all keys. */
     public Scope scope(@Nullable User user, Deadline deadline) {
         Cluster cluster = server.cluster();
-        return new Scope(
-                user == null ? null : user.readableKeys(StoredIndexes.DB),
-                cluster == null ? null : cluster.view()::has,
-                deadline);
+        Predicate<String> readable = user == null ? null : user.readableKeys(StoredIndexes.DB);
+        if (cluster == null) {
+            return new Scope(readable, null, deadline);
+        }
+        ClusterView view = cluster.view();
+        Homes homes = server.keyspace().homes();
+        Scope.Owned owned = homes.hasRules(StoredIndexes.DB)
+                ? (_, name) -> view.has(homes.ofLatin1(StoredIndexes.DB, name.get()))
+                : (slot, _) -> view.has(slot);
+        return new Scope(readable, owned, deadline);
     }
 
     /** Returns the workers for a user's tasks. They throw {@link SearchException} if too many wait. */

@@ -16,7 +16,6 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.SlotCounts;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Slots;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -70,16 +69,17 @@ final class TorcCommand {
         reply.array(hottest.size());
         for (HotKeys.Entry entry : hottest) {
             reply.map(5);
-            keyFields(reply, entry.key(), entry.db());
+            keyFields(call, entry.key(), entry.db());
             reply.field("uses-per-second", Math.round(entry.perSecond()));
             reply.field("uses-per-second-at-least", Math.round(entry.atLeast()));
         }
     }
 
-    private static void keyFields(Reply reply, String key, int db) {
+    private static void keyFields(Call call, String key, int db) {
+        Reply reply = call.reply();
         reply.field("key", key);
         reply.field("db", db);
-        reply.field("slot", Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
+        reply.field("slot", call.keyspace().homes().ofLatin1(db, key));
     }
 
     // ---- BIGKEYS
@@ -110,7 +110,7 @@ final class TorcCommand {
         reply.array(largest.size());
         for (BigKeys.Entry entry : largest) {
             reply.map(4);
-            keyFields(reply, entry.key(), entry.db());
+            keyFields(call, entry.key(), entry.db());
             reply.field("bytes", entry.bytes());
         }
     }

@@ -6,6 +6,7 @@ import dev.torc.store.DeleteListener;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Slots;
 import java.util.List;
@@ -238,13 +239,17 @@ final class PartitionShield implements DeleteListener {
         }
     }
 
-    /** Returns when this server took a key over from another process, or 0. */
+    /**
+     * Returns when this server took a key over from another process, or 0. A hash does not tell which placement rule
+     * applies, so this is the latest time of all slots that may be the key's home.
+     */
     long takenOverMs(int db, long hash) {
-        return shield.takeovers().timeMs(homeOf(db, hash));
-    }
-
-    private int homeOf(int db, long hash) {
-        return shield.server.keyspace().whole().home(db, Hasher.slot(hash));
+        Homes homes = shield.server.keyspace().homes();
+        long latestMs = homes.isWhole(db) ? 0 : shield.takeovers().timeMs(Hasher.slot(hash));
+        for (int slot : homes.slotsOfRules(db)) {
+            latestMs = Math.max(latestMs, shield.takeovers().timeMs(slot));
+        }
+        return latestMs;
     }
 
     /** Returns until when a load may be open that began before this server took its key over; 0 if that is past. */
@@ -314,7 +319,11 @@ final class PartitionShield implements DeleteListener {
     private @Nullable ActiveRule ruleOfDeleted(int db, long hash, long name, int length) {
         ActiveRule rule = repeats() ? null : shield.ruleOf(name, length);
         Cluster cluster = shield.server.cluster();
-        return rule == null || cluster == null || cluster.view().has(homeOf(db, hash)) ? rule : null;
+        if (rule == null || cluster == null) {
+            return rule;
+        }
+        int home = shield.server.keyspace().homes().of(db, Hasher.slot(hash), name, length);
+        return cluster.view().has(home) ? rule : null;
     }
 
     @Override

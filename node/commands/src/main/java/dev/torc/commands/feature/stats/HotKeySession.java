@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Output;
-import dev.torc.store.hashing.Hasher;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -143,7 +142,7 @@ public final class HotKeySession {
     }
 
     private static int homeSlot(Call call, KeyPositions keys) {
-        return call.keyspace().whole().home(call.db(), Hasher.slot(call.hash(keys.position(0))));
+        return call.home(keys.position(0));
     }
 
     private Moment moment(long nowMs) {

@@ -3,7 +3,6 @@ package dev.torc.commands.feature.stats;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Output;
-import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Slots;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,7 @@ public final class SlotCosts {
         KeyPositions keys = call.keys();
         return keys.count() == 0
                 ? -1
-                : call.keyspace().whole().home(call.db(), Hasher.slot(call.hash(keys.position(0))));
+                : call.home(keys.position(0));
     }
 
     private void add(int slot, Kind kind, long amount) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,24 @@ public final class SourceMarks {
         next.put(source, marks);
         next.values().removeIf(Marks.NONE::equals);
         return next.size() <= SOURCES_MAX && write(now, next, underWay(now));
+    }
+
+    /** Lowers the marks to those of data that joins the shard's slots. */
+    public void lowerTo(Map<String, Marks> others) {
+        Known now = known();
+        SortedMap<String, Marks> lowest = MarkNotes.lowest(List.of(now.marks, others));
+        lowest.values().removeIf(Marks.NONE::equals);
+        if (!lowest.equals(now.marks) && !write(now, lowest, underWay(now))) {
+            server.log().warn("No room to record the source offsets of arriving keys. All offsets are dropped");
+            write(now, new TreeMap<>(), List.of());
+        }
+        voidToken();
+    }
+
+    /** Whether keys may be about to join the shard's slots that higher marks would wrongly vouch for. */
+    public boolean awaitsKeys() {
+        Cluster cluster = server.cluster();
+        return cluster != null && cluster.view().hasFrozen() && keyspace.homes().isChanging();
     }
 
     /**

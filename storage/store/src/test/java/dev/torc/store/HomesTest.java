@@ -1,0 +1,104 @@
+package dev.torc.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.PlacementRules;
+import dev.torc.store.hashing.PlacementRules.Group;
+import dev.torc.store.hashing.PlacementRules.Names;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class HomesTest {
+    private static Names prefixes(String... prefixes) {
+        return new Names(List.of(prefixes), List.of());
+    }
+
+    private static Homes homes(PlacementRules rules) {
+        return Homes.of(new WholeDatabases(1), rules.toString());
+    }
+
+    @Test
+    void overlappingGroupsMergeIntoTheOldest() {
+        PlacementRules rules = PlacementRules.NONE
+                .with(0, prefixes("queue:a"))
+                .with(0, new Names(List.of(), List.of("celery", "queue:b")))
+                .with(0, prefixes("bull:"))
+                .with(1, prefixes("queue:"));
+        assertThat(rules.groups()).hasSize(4);
+        assertThat(rules.with(0, prefixes("bull:"))).isEqualTo(rules);
+
+        PlacementRules merged = rules.with(0, prefixes("queue:"));
+        assertThat(merged.of(0))
+                .containsExactly(
+                        new Group(
+                                0,
+                                Slots.ofLatin1("queue:a"),
+                                new Names(List.of("queue:", "queue:a"), List.of("celery", "queue:b"))),
+                        rules.groups().get(2));
+        assertThat(homes(merged).ofLatin1(0, "celery-task-meta")).isEqualTo(Slots.ofLatin1("celery-task-meta"));
+    }
+
+    @Test
+    void aRuleOverridesAHashTagAndAlsoAppliesToIt() {
+        Homes homes = homes(PlacementRules.NONE.with(0, prefixes("queue:")).with(0, prefixes("user:")));
+        int queues = homes.ofLatin1(0, "queue:");
+        assertThat(homes.ofLatin1(0, "queue:{a}")).isEqualTo(queues);
+        assertThat(homes.ofLatin1(0, "queue:{user:1}")).isEqualTo(queues);
+        assertThat(homes.ofLatin1(0, "lock:{queue:a}")).isEqualTo(queues);
+        assertThat(homes.ofLatin1(0, "lock:{a}")).isEqualTo(Slots.ofLatin1("a"));
+        assertThat(homes.ofLatin1(1, "queue:{a}")).isEqualTo(Slots.ofLatin1("a"));
+        assertThat(homes.ofLatin1(16, "queue:{a}")).isEqualTo(WholeDatabases.homeOf(16));
+    }
+
+    @Test
+    void theTableFindsWhatALinearSearchFinds() {
+        Random random = new Random(1);
+        for (int round = 0; round < 200; round++) {
+            PlacementRules rules = PlacementRules.NONE;
+            for (int i = 0; i < 6; i++) {
+                rules = rules.with(0, new Names(List.of(name(random, 3)), List.of(name(random, 0))));
+            }
+            assertThat(PlacementRules.parse(rules.toString())).isEqualTo(rules);
+            Homes homes = homes(rules);
+            for (int i = 0; i < 100; i++) {
+                String key = name(random, 0);
+                List<Group> matching = rules.overlapping(0, new Names(List.of(), List.of(key))).stream()
+                        .filter(group -> group.names().keys().contains(key)
+                                || group.names().prefixes().stream().anyMatch(key::startsWith))
+                        .toList();
+                assertThat(matching).hasSizeLessThan(2);
+                assertThat(homes.ofLatin1(0, key))
+                        .as("'%s' under %s", key, rules)
+                        .isEqualTo(
+                                matching.isEmpty()
+                                        ? Slots.ofLatin1(key)
+                                        : matching.getFirst().slot());
+            }
+        }
+    }
+
+    private static String name(Random random, int shortest) {
+        return random.ints(random.nextInt(shortest, 6), 0, 4)
+                .mapToObj(i -> "a,; \u00ff".substring(i + i / 3, i + i / 3 + 1))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void rulesAreBounded() {
+        assertThatThrownBy(() -> PlacementRules.NONE.with(0, prefixes("x".repeat(PlacementRules.NAME_MAX + 1))))
+                .hasMessageContaining("too long");
+        PlacementRules rules = PlacementRules.NONE;
+        for (int i = 0; i < PlacementRules.GROUPS_MAX; i++) {
+            rules = rules.with(0, prefixes(i + ":"));
+        }
+        PlacementRules full = rules;
+        assertThatThrownBy(() -> full.with(0, prefixes("more"))).hasMessageContaining("too many");
+        assertThat(homes(full.with(0, prefixes(""))).isWhole(0)).isTrue();
+    }
+}

@@ -1,0 +1,307 @@
+package dev.torc.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.acceptance.Build;
+import dev.torc.backup.BackupCommand;
+import dev.torc.backup.RestoreCommand;
+import dev.torc.coordination.CoordinationSettings;
+import dev.torc.manager.ClusterObserver;
+import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.peers.Large;
+import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import dev.torc.proxy.ProxyServer;
+import dev.torc.proxy.ProxySettings;
+import dev.torc.proxy.client.ClientSettings;
+import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.tenant.Tenants;
+import dev.torc.proxy.topology.WatchedManagers;
+import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.topology.Timing;
+import dev.torc.topology.operator.Resizing;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Keys under a placement rule stay together, and are served exactly once, while a cluster grows and shrinks. */
+@Large
+@Timeout(300)
+@SuppressWarnings("NullAway.Init")
+class PlacementRulesTest {
+    private static final int KEYS = 300;
+    private static final String BUILDS_KEYS = "for i = 1, 20 do redis.call('INCR', ARGV[1] .. i) end return 1";
+
+    private static final List<String> COUNTERS = IntStream.range(0, 12)
+            .mapToObj(i -> (i % 2 == 0 ? "a" : "b") + ":counter" + i)
+            .toList();
+
+    @TempDir
+    Path home;
+
+    private TestCluster cluster;
+
+    private ProxyServer proxy() throws IOException {
+        ClientSettings clients = new ClientSettings(
+                Tenants.open(), 200, 0, 60_000, -1, new LinkSettings(null, null, false, 30_000, 60_000));
+        return new ProxyServer(
+                "test",
+                new ProxySettings(TestCluster.HOST, -1, 0, 0, 0, 1, 64 << 20, null, null, clients),
+                listener -> new WatchedManagers(
+                        CoordinationSettings.open(cluster.managerServers(), "torc"), false, null, listener));
+    }
+
+    private static RespConnection connect(ProxyServer proxy) throws IOException {
+        return new RespConnection(TestCluster.HOST, proxy.port(), 120_000);
+    }
+
+    private RespConnection primary(int shard) throws IOException {
+        return cluster.connect(cluster.members(shard).getFirst());
+    }
+
+    private RespReply place(String... words) throws IOException {
+        try (RespConnection node = primary(0)) {
+            return node.call(Stream.concat(Stream.of("TORC", "PLACEMENT"), Stream.of(words))
+                    .toArray(String[]::new));
+        }
+    }
+
+    private int slotOf(String key) throws IOException {
+        return Homes.of(WholeDatabases.NONE, cluster.topology().rules()).ofLatin1(0, key);
+    }
+
+    private int shardOf(String key) throws IOException {
+        return cluster.topology().owner(slotOf(key));
+    }
+
+    private static List<String> fill(RespConnection client, String... prefixes) {
+        List<String> keys = Stream.of(prefixes)
+                .flatMap(prefix -> IntStream.range(0, KEYS).mapToObj(i -> prefix + i))
+                .toList();
+        keys.forEach(key -> client.expect("SET", key, key));
+        return keys;
+    }
+
+    /** Adds some pages of a scan to {@code found}, and returns the cursor. */
+    private static String scan(RespConnection client, String from, int pages, List<String> found) {
+        String cursor = from;
+        do {
+            RespReply page = client.expect("SCAN", cursor, "COUNT", "20");
+            cursor = page.items().getFirst().text();
+            assertThat(Long.parseLong(cursor)).isLessThan(1L << 53);
+            page.items().getLast().items().forEach(key -> found.add(key.text()));
+        } while (!cursor.equals("0") && --pages > 0);
+        return cursor;
+    }
+
+    private void assertEachKeyIsServedOnce(RespConnection client, List<String> keys) {
+        keys.forEach(key -> assertThat(client.call("GET", key).text()).isEqualTo(key));
+        List<String> scanned = new ArrayList<>();
+        assertThat(scan(client, "0", 10_000, scanned)).isEqualTo("0");
+        assertThat(scanned).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(client.expect("KEYS", "*").items()).hasSameSizeAs(keys);
+    }
+
+    private void awaitCleaning(int keys) {
+        TestCluster.await("former owners have deleted their copies").until(() -> {
+            long stored = 0;
+            for (int shard = 0; shard < cluster.topology().shards().size(); shard++) {
+                try (RespConnection node = primary(shard)) {
+                    stored += Long.parseLong(node.call("DBSIZE").text());
+                }
+            }
+            return stored == keys;
+        });
+    }
+
+    private void addShard() throws IOException {
+        cluster.addNode(Build.TODAY);
+        try (ClusterObserver observer = TestCluster.observe(cluster.managerServers(), null)) {
+            Timing timing = Timing.of(observer.nodeTimeout());
+            TestCluster.await("the new node is a spare")
+                    .ignoreException(IllegalArgumentException.class)
+                    .until(
+                            () -> observer.change(report -> Resizing.add(
+                                    report.topology(),
+                                    1,
+                                    0,
+                                    report.spares().stream().filter(node -> report.state(node) == NodeState.SPARE).toList(),
+ report.places(),
+ 0,
+ timing,
+                                    0)),
+                            _ -> true);
+        }
+        cluster.awaitBalance();
+    }
+
+    private static void run(Object command, String... arguments) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        int code = new CommandLine(command).setOut(writer).setErr(writer).execute(arguments);
+        assertThat(code).as(output.toString()).isZero();
+    }
+
+    @Test
+    void rulesOutlastAFailoverAndMoveWithTheirHomeSlot() throws Exception {
+        try (TestCluster started = TestCluster.calm(home, 1, 1)) {
+            cluster = started;
+            try (ProxyServer proxy = proxy();
+                    RespConnection client = connect(proxy);
+                    RespConnection popper = connect(proxy)) {
+                List<String> keys = fill(client, "queue:", "bull:{a}:", "cache:");
+                assertThat(place("ADD", "0", "PREFIX", "queue:", "KEY", "schedule")
+                                .text())
+                        .isEqualTo("OK");
+                assertThat(place("ADD", "0", "PREFIX", "bull:", "PREFIX", "cache:")
+                                .text())
+                        .isEqualTo("OK");
+                assertThat(place("REMOVE", "0", "PREFIX", "cache:").text()).isEqualTo("OK");
+                assertThat(place("ADD", "0", "SUFFIX", "x").text()).startsWith("ERR syntax");
+                cluster.failOver();
+                cluster.awaitComplete();
+                assertThat(place("LIST").wire()).contains("queue:", "schedule", "bull:").doesNotContain("cache:");
+                assertEachKeyIsServedOnce(client, keys);
+
+                List<String> scanned = new ArrayList<>();
+                String cursor = scan(client, "0", 10, scanned);
+                popper.send("BRPOP queue:high schedule 0\r\n");
+                addShard();
+                cursor = scan(client, cursor, 5, scanned);
+                cluster.exchange(slotOf("queue:"));
+                cluster.awaitBalance();
+                scan(client, cursor, 10_000, scanned);
+                assertThat(scanned).containsAll(keys);
+                client.expect("RPUSH", "schedule", "job");
+                assertThat(popper.read().wire()).contains("job");
+                awaitCleaning(keys.size());
+                assertEachKeyIsServedOnce(client, keys);
+                assertClusterClientsAreRedirectedWithAsk(keys);
+
+                String url = TestCluster.HOST + ":" + cluster.clientPorts().getLast();
+                for (String form : List.of("--dump=false", "--dump=true")) {
+                    String folder = home.resolve("backup" + form).toString();
+                    run(new BackupCommand(), "--server", url, "--to", folder, form);
+                    client.expect("FLUSHALL");
+                    run(new RestoreCommand(), "--server", url, "--from", folder);
+                    assertEachKeyIsServedOnce(client, keys);
+                }
+
+                client.expect("EVAL", BUILDS_KEYS, "1", "schedule", "queue:built:");
+                client.expect("EVAL", BUILDS_KEYS, "0", "queue:built:");
+                client.expect("EVAL", BUILDS_KEYS, "0", "bull:built:");
+                client.expect("RENAME", "queue:built:20", "lock:{queue:1}");
+                assertThat(client.call("GET", "lock:{queue:1}").text()).isEqualTo("2");
+                assertThat(client.call("RENAME", "queue:1", "bull:1").text()).startsWith("CROSSSLOT");
+
+                client.expect("INVALIDATE", "MATCH", "queue:*");
+                assertThat(client.expect("KEYS", "queue:*").items()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void rulesChangeUnderLoadWithoutLosingOrRepeatingAWrite() throws Exception {
+        try (TestCluster started = TestCluster.calm(home, 3, 0, "--appendfsync", "always")) {
+            cluster = started;
+            try (ProxyServer proxy = proxy();
+                    RespConnection client = connect(proxy);
+                    RespConnection popper = connect(proxy)) {
+                List<String> keys = fill(client, "a:", "b:", "cache:");
+                assertThat(client.call("RENAME", "a:1", "a:2").text()).startsWith("CROSSSLOT");
+                popper.send("BRPOP a:list 0\r\n");
+                AtomicBoolean isDone = new AtomicBoolean();
+                CompletableFuture<Integer> rounds = CompletableFuture.supplyAsync(() -> count(proxy, isDone));
+                try {
+                    assertThat(place("ADD", "0", "PREFIX", "a:").text()).isEqualTo("OK");
+                    client.expect("RENAME", "a:1", "a:other");
+                    client.expect("RENAME", "a:other", "a:1");
+                    assertThat(place("ADD", "0", "PREFIX", "b:").text()).isEqualTo("OK");
+                    assertThat(place("ADD", "0", "KEY", "a:1", "KEY", "b:1").text()).isEqualTo("OK");
+                    assertThat(place("LIST").items()).hasSize(1);
+                    
+                    assertThat(place("REMOVE", "0", "PREFIX", "a:").text()).isEqualTo("OK");
+                } finally {
+                    isDone.set(true);
+                }
+                String expected = Integer.toString(rounds.join());
+                for (String counter : COUNTERS) {
+                    assertThat(client.call("GETDEL", counter).text()).as(counter).isEqualTo(expected);
+                }
+                client.expect("RPUSH", "a:list", "job");
+                assertThat(popper.read().wire()).contains("job");
+                assertEachKeyIsServedOnce(client, keys);
+                awaitCleaning(keys.size());
+
+                for (String step : List.of("source-sealed", "source-released")) {
+                    assertSurvivesCrashAt(step, client, keys);
+                }
+            }
+        }
+    }
+
+    /** Increments all counters in rounds, and returns the number of rounds. */
+    private static int count(ProxyServer proxy, AtomicBoolean isDone) {
+        try (RespConnection client = connect(proxy)) {
+            int round = 0;
+            while (!isDone.get() && round < 100_000) {
+                String next = Integer.toString(++round);
+                COUNTERS.forEach(key -> assertThat(client.call("INCR", key).text()).as(key).isEqualTo(next));
+            }
+            return round;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Kills the source of a step, and its target too, while the rule for the cache is added or removed. */
+    private void assertSurvivesCrashAt(String step, RespConnection client, List<String> keys) throws Exception {
+        boolean adds = !cluster.topology().rules().contains("cache");
+        int pivot = cluster.topology().owner(Slots.ofLatin1("cache:"));
+        int source = cluster.members(adds ? (pivot + 1) % 3 : pivot).getFirst();
+        cluster.killAt(TestCluster.nodeName(source), step, 1, cluster.node(source));
+        try (RespConnection asker = primary((pivot + 2) % 3)) {
+            asker.send("TORC PLACEMENT " + (adds ? "ADD" : "REMOVE") + " 0 PREFIX cache:\r\n");
+            TestCluster.await("the source is killed at " + step).until(() -> !cluster.node(source).isRunning());
+            cluster.startNode(cluster.members(adds ? pivot : (pivot + 1) % 3).getFirst());
+            cluster.startMissing();
+            assertThat(asker.read().text()).isEqualTo("OK");
+        }
+        cluster.awaitComplete();
+        assertEachKeyIsServedOnce(client, keys);
+        awaitCleaning(keys.size());
+    }
+
+    private void assertClusterClientsAreRedirectedWithAsk(List<String> keys) throws IOException {
+        int shard = shardOf("queue:");
+        int[] owners = cluster.topology().owners();
+        String key = keys.stream()
+                .filter(name -> owners[Slots.ofLatin1(name)] != shard)
+                .findFirst()
+                .orElseThrow();
+        try (RespConnection owner = primary(shard);
+                RespConnection other = primary(1 - shard)) {
+            int port = cluster.clientPorts().get(cluster.members(shard).getFirst());
+            assertThat(other.call("GET", key).text()).startsWith("ASK ").endsWith(":" + port);
+            owner.expect("ASKING");
+            assertThat(owner.call("GET", key).text()).isEqualTo(key);
+            assertThat(owner.expect("CLUSTER", "GETKEYSINSLOT", Integer.toString(slotOf(key)), "1000")
+                            .items())
+                    .hasSizeGreaterThanOrEqualTo(KEYS);
+        }
+    }
+}
