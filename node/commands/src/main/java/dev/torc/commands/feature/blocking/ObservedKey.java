@@ -6,7 +6,6 @@ import dev.torc.store.Change.Cause;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -45,7 +44,7 @@ public final class ObservedKey {
 
     /** Returns the slot whose shard owns the key. */
     public int homeSlot(Keyspace keyspace) {
-        return keyspace.whole().home(db, Hasher.slot(hash));
+        return keyspace.homes().of(db, name);
     }
 
     boolean is(int inDb, byte[] itsName) {
