@@ -55,11 +55,11 @@ final class AdmissionOrder {
                 .add(script::checkDeclaration, SCRIPT)
                 // Does it belong on this node?
                 .add(HostedSessions.of(server).role(), COMMAND, BROADCAST)
+                .add(CombinationChecks.inScripts(call), SCRIPT)
                 .add(SlotCheck.of(call), COMMAND, BROADCAST, QUEUED, SCRIPT, RETRY, TIMEOUT)
                 .add(ClientChecks::redirect, COMMAND, QUEUED)
                 .add(new CrossShardCheck(server), COMMAND)
                 .add(CombinationChecks.ofCommands(call), COMMAND, EXEC)
-                .add(CombinationChecks.inScripts(call), SCRIPT)
                 .add(demand, COMMAND) // for EXEC: admits each QUEUED command, and adds up what they need
                 .add(state.failover(), COMMAND)
                 .add(Maintenance.of(server), COMMAND)

@@ -38,6 +38,10 @@ public record ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongS
                 "torc_proxy_slow_requests_total",
                 "Requests that SLOWLOG got.",
                 state.slow().count());
+        page.counter(
+                "torc_proxy_crossslot_total",
+                "Commands refused with CROSSSLOT.",
+                state.crossSlot().count());
         addBudgets(page);
         addTimes(page);
         addNodes(page);

@@ -49,6 +49,7 @@ public final class ProxyState {
     private final WrittenKeys written = new WrittenKeys();
     private final LongAdder hotReplies = new LongAdder();
     private final SlowRequests slow = new SlowRequests();
+    private final CrossSlot crossSlot = new CrossSlot();
     private final Pause pause = new Pause();
     private final AtomicInteger databases = new AtomicInteger(1);
     private final Budgets budgets = new Budgets();
@@ -180,6 +181,10 @@ public final class ProxyState {
     /** Forgets what is known of the nodes, because there are others now. */
     public void forgetNodes() {
         databases.set(1); // clients that are in a whole database stay there, so it stays whole until the next SELECT
+    }
+
+    CrossSlot crossSlot() {
+        return crossSlot;
     }
 
     Pause pause() {

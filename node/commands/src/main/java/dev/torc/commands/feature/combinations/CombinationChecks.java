@@ -6,6 +6,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.SortOptions;
@@ -16,14 +17,16 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Hasher;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes commands as they are admitted, so a blocking command counts even if it finds nothing. It refuses none. One
+ * Observes commands as they are admitted, so a blocking command counts even if it finds nothing. One
  * per event loop.
  *
  * <p>A script is routed by its first key. Each key that it goes on to use is therefore recorded together with that one,
@@ -62,17 +65,20 @@ public final class CombinationChecks {
     /** Returns the check for requests and for the commands that EXEC runs. */
     public static AdmissionCheck ofCommands(Call call) {
         CombinationChecks checks = call.states().get(KEY);
-        return checks.observing(checks::mayNeedOneShard, _ -> checks.observeCommand());
+        return checks.observing(checks::mayNeedOneShard, _ -> {
+            checks.observeCommand();
+            return Verdict.RUN;
+        });
     }
 
     /** Returns the check for the commands of scripts. */
     public static AdmissionCheck inScripts(Call call) {
         CombinationChecks checks = call.states().get(KEY);
         return checks.observing(
-                spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::observeInScript);
+                spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::checkInScript);
     }
 
-    private AdmissionCheck observing(Predicate<CommandSpec> applies, LongConsumer observer) {
+    private AdmissionCheck observing(Predicate<CommandSpec> applies, LongFunction<Verdict> observer) {
         return new AdmissionCheck() {
             @Override
             public boolean isOn() {
@@ -86,8 +92,7 @@ public final class CombinationChecks {
 
             @Override
             public Verdict check(Call checked, long hash, Context context) {
-                observer.accept(hash);
-                return Verdict.RUN;
+                return observer.apply(hash);
             }
         };
     }
@@ -148,14 +153,43 @@ public final class CombinationChecks {
         }
     }
 
-    private void observeInScript(long hash) {
+    private Verdict checkInScript(long hash) {
         CommandSpec spec = call.spec();
         boolean isFirstKey = hash == firstKeyHash && registry.locking(spec) == Locking.KEY;
         if ((isFirstKey && !spec.mayTouchUnnamedKeys() && call.db() == scriptDb)
-                || !hasOneShard()
                 || (hasKeys(spec) && call.keys().count() == 0)) {
-            return;
+            return Verdict.RUN;
         }
+        if (hasOneShard()) {
+            observeInScript(spec);
+            return Verdict.RUN;
+        }
+        return hasKeys(spec) && call.db() == scriptDb ? checkUndeclaredKeys() : Verdict.RUN;
+    }
+
+    /** Refuses a key of another shard as the slot check would, but names the missing rule. No proxy sees such a key. */
+    private Verdict checkUndeclaredKeys() {
+        ClusterView view = Objects.requireNonNull(call.server().cluster()).view();
+        KeyPositions keys = call.keys();
+        for (int i = 0; i < keys.count(); i++) {
+            int key = keys.position(i);
+            if (!view.has(call.home(key))) {
+                List<NamePattern> both = List.of(
+                        firstKeyLength == 0
+                                ? NamePattern.key("")
+                                : Refusals.patternOf(firstKey.address(), firstKeyLength),
+                        Refusals.patternOf(call.address(key), call.length(key)));
+                Combination refused =
+                        new Combination(call.db(), Need.ONE_SHARD, both, command(), UsedKeys.describe(call.client()));
+                Refusals.of(call.server()).addOwn(refused);
+                return Verdict.refuse("ERR Script attempted to access a non local key in a cluster node"
+                        + " (CROSSSLOT). Run: " + refused.remedy());
+            }
+        }
+        return Verdict.RUN;
+    }
+
+    private void observeInScript(CommandSpec spec) {
         used.clear();
         if (call.db() != scriptDb) {
             record(Need.SEVERAL_DATABASES);

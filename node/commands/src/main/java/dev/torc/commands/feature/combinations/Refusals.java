@@ -2,6 +2,7 @@ package dev.torc.commands.feature.combinations;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.memory.Memory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -15,6 +16,7 @@ public final class Refusals {
     static final int MAX_KEPT = 64;
     static final long KEPT_NS = TimeUnit.HOURS.toNanos(24);
 
+    private static final long LOG_PERIOD_NS = TimeUnit.MINUTES.toNanos(1);
     private static final StateKey<ServerState, Refusals> KEY = new StateKey<>(Refusals::new);
 
     /** @param combination has the latest command and client */
@@ -25,8 +27,11 @@ public final class Refusals {
     /** By ID, the latest last. */
     private final SequencedMap<String, Refusal> recent = new LinkedHashMap<>();
 
+    private long nextLogNs;
+
     private Refusals(ServerState server) {
         this.server = server;
+        this.nextLogNs = server.nanoTime();
     }
 
     static Refusals of(ServerState server) {
@@ -34,7 +39,8 @@ public final class Refusals {
     }
 
     /** Returns the narrowest pattern for a rule that covers a key and its like. It is a name or a prefix. */
-    public static NamePattern patternOf(String name) {
+    public static NamePattern patternOf(long key, int length) {
+        String name = Memory.toLatin1(key, Math.min(length, UsedKeys.NAME_BYTES));
         NamePattern pattern = NamePattern.of(name);
         if (!pattern.text().isEmpty()) {
             return pattern;
@@ -49,6 +55,15 @@ public final class Refusals {
         recent.put(refused.id(), new Refusal(refused, before + count, server.nanoTime()));
         if (recent.size() > MAX_KEPT) {
             recent.pollFirstEntry();
+        }
+    }
+
+    /** Counts and logs an error that this node has sent. A proxy logs its own. */
+    synchronized void addOwn(Combination refused) {
+        add(refused, 1);
+        if (server.nanoTime() - nextLogNs >= 0) {
+            nextLogNs = server.nanoTime() + LOG_PERIOD_NS;
+            server.log().warn("CROSSSLOT for {}. To keep its keys on one shard, run: {}", refused.origin(), refused.remedy());
         }
     }
 

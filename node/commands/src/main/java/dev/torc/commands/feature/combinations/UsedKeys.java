@@ -70,10 +70,13 @@ final class UsedKeys {
         return !candidates.isEmpty();
     }
 
-    Combination toCombination(int db, Need need, String command, Client client) {
-        String origin = Combination.client(
+    static String describe(Client client) {
+        return Combination.client(
                 client.connection().remoteAddress(), client.name(), client.user(), client.libraryName());
-        Combination all = new Combination(db, need, count == 0 ? List.of(NamePattern.ALL) : List.of(), command, origin);
+    }
+
+    Combination toCombination(int db, Need need, String command, Client client) {
+        Combination all = new Combination(db, need, count == 0 ? List.of(NamePattern.ALL) : List.of(), command, describe(client));
         for (int from = 0; from < count; from += MAX_PATTERNS) {
             List<NamePattern> more = new ArrayList<>();
             for (int i = from; i < Math.min(count, from + MAX_PATTERNS); i++) {
