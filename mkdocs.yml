@@ -41,6 +41,7 @@ nav:
   - Operations:
       - Deploy:
           - torc up: operations.md
+          - Growing beyond one shard: growing.md
           - Separate services: separate-services.md
           - Kubernetes: kubernetes.md
           - Local reads: local-reads.md

@@ -26,7 +26,7 @@ spec:
                 echo "There is no cluster yet."
                 exit 0
               fi
-              torc cluster resize --shards {{ int .Values.nodes.shards }} --replicas {{ int .Values.nodes.replicas }} \
+              torc cluster resize --yes --shards {{ int .Values.nodes.shards }} --replicas {{ int .Values.nodes.replicas }} \
                 --keep-nodes {{ include "torc.nodes" . }} {{ if .Values.nodes.evictToShrink }}--evict {{ end }}@$config/cluster.options && exit 0
               # An upgrade that keeps the size deletes no pod for good, and may be the one that mends the managers.
               [ -e $config/size ] && read -r size < $config/size

@@ -14,7 +14,8 @@ store = redis.Redis.from_url(URL)
 
 @app.task(name="note", acks_late=True)
 def note(number):
-    store.sadd("done", number)
+    store.incr("celery-runs")
+    store.sadd("celery-done", number)
     return number
 
 

@@ -11,7 +11,8 @@ store = redis.Redis.from_url(os.environ["REDIS_URL"])
 
 
 def note(number):
-    store.sadd("done", number)
+    store.incr("rq-runs")
+    store.sadd("rq-done", number)
 
 
 if __name__ == "__main__":

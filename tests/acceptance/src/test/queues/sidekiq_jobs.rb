@@ -7,7 +7,8 @@ class Note
   include Sidekiq::Worker
 
   def perform(number)
-    Sidekiq.redis { |store| store.sadd("done", [number]) }
+    Sidekiq.redis { |store| store.incr("sidekiq-runs") }
+    Sidekiq.redis { |store| store.sadd("sidekiq-done", [number]) }
   end
 end
 

@@ -1,5 +1,7 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.growth.KeyUsage;
+import dev.torc.app.growth.MissingRule;
 import dev.torc.app.logging.Logging;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
@@ -40,6 +42,7 @@ import picocli.CommandLine.Parameters;
             ClusterCommand.FailOver.class,
             SizeCommand.class,
             ResizeCommands.AddShard.class,
+            CombinationsCommand.class,
             ResizeCommands.Remove.class,
             ResizeCommands.Rebalance.class,
             ResizeCommands.Weight.class,
@@ -140,6 +143,10 @@ public final class ClusterCommand extends CommandGroup {
         List<String> lines(ClusterReport report) throws IOException {
             List<String> lines = new ArrayList<>(
                     new StatusText(health, access.cluster(), ShownLoad.of(report, access.nodes())).lines());
+            for (MissingRule missing : missingRules(report)) {
+                lines.add("");
+                missing.text().lines().forEach(lines::add);
+            }
             for (LocalReadShares.Replica replica : localReads()) {
                 lines.add(replica.line());
             }
@@ -155,8 +162,20 @@ public final class ClusterCommand extends CommandGroup {
                             localReads().stream()
                                     .map(LocalReadShares.Replica::data)
                                     .toList())
+                    .put(
+                            "missingRules",
+                            missingRules(report).stream().map(MissingRule::data).toList())
                     .put("settingProblems", health.settings().data())
                     .put("machineProblems", health.machineProblems());
+        }
+
+        /** Asks only the nodes that have just answered. The console omits this, because it names keys. */
+        private List<MissingRule> missingRules(ClusterReport report) throws IOException {
+            List<Node> members = health.settings().nodes().stream()
+                    .map(NodeSettings::node)
+                    .filter(node -> report.topology().shardOf(node.id()) != null)
+                    .toList();
+            return members.isEmpty() ? List.of() : KeyUsage.missingRules(members, access.nodes());
         }
 
         private List<LocalReadShares.Replica> localReads() throws IOException {

@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.growth.SplitPlan;
 import dev.torc.console.actions.Action;
 import dev.torc.console.actions.ClusterControl;
 import dev.torc.console.live.ManagerView;
@@ -151,8 +152,29 @@ public final class ConsoleControl implements ClusterControl {
                 Draining.use(report.topology(), node.id());
                 yield List.of(node.address() + " returns to service wherever a node is missing.");
             }
-            default -> moves(report, wanted(action, report).topology());
+            default -> {
+                List<String> lines =
+                        new ArrayList<>(moves(report, wanted(action, report).topology()));
+                if (splitsOnlyShard(action, report)) {
+                    lines.add("");
+                    lines.addAll(SecondShard.NOTICE.lines().toList());
+                    lines.addAll(checkedPlan(report).lines());
+                }
+                yield lines;
+            }
         };
+    }
+
+    private static boolean splitsOnlyShard(Action action, ClusterReport report) {
+        return action.kind() == Action.Kind.ADD_SHARD && SecondShard.isNext(report);
+    }
+
+    private SplitPlan checkedPlan(ClusterReport report) throws IOException {
+        SplitPlan plan = SecondShard.usage(report, nodes).plan();
+        if (plan.objection().isPresent()) {
+            throw new IOException(plan.objection().orElseThrow());
+        }
+        return plan;
     }
 
     private static List<String> drained(ClusterReport report, Node node) {
@@ -212,6 +234,9 @@ public final class ConsoleControl implements ClusterControl {
 
     private String move(Action action, ClusterReport report) throws IOException {
         wanted(action, report); // measures the load, if that is wanted and was not done
+        if (splitsOnlyShard(action, report)) {
+            SecondShard.usage(report, nodes).apply(checkedPlan(report));
+        }
         Topology next = observer.change(now -> wanted(action, now));
         balance = null;
         int slots = new SlotsToMove(next).count();

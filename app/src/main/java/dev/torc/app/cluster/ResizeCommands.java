@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.growth.SplitPlan;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Json;
@@ -146,10 +147,22 @@ final class ResizeCommands {
         @Mixin
         private SecondShard secondShard = new SecondShard();
 
+        private @Nullable SplitPlan plan;
+
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            secondShard.announce(report, terminal, isDryRun);
+            if (SecondShard.isNext(report)) {
+                wanted(observer, report); // fails before any rule is added
+            }
+            plan = secondShard.prepare(report, access.nodes(), terminal, isDryRun);
             return super.run(observer, report);
+        }
+
+        @Override
+        void addReasons(Json data) {
+            if (plan != null) {
+                data.put("placement", plan.data());
+            }
         }
 
         @Override

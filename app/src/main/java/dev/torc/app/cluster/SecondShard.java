@@ -1,36 +1,85 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.growth.KeyUsage;
+import dev.torc.app.growth.SplitPlan;
 import dev.torc.manager.ClusterReport;
+import dev.torc.nodes.NodeAccess;
 import dev.torc.terminal.Terminal;
+import dev.torc.topology.Node;
+import dev.torc.topology.Size;
+import dev.torc.topology.Topology;
 import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Says what changes for applications before a cluster grows beyond one shard. A picocli mixin. */
+/** Adds the placement rules that applications need before a cluster grows beyond one shard. A picocli mixin. */
 final class SecondShard {
-    private static final String NOTICE = """
-            With more than one shard, keys can be used together only if they share a hash tag, as in {user:1}:cart.
-              - Other transactions, scripts and multi-key commands, such as RENAME or BRPOP, get CROSSSLOT.
-              - Through the proxy, MGET, MSET, DEL and EXISTS keep working, but are no longer atomic.
-              - Clients share the proxy's connections, without SELECT inside MULTI or tracking with REDIRECT.
-              - Send administrative commands, such as CONFIG SET, ACL and BGSAVE, to a node's own port.
-              - Move job queues such as Sidekiq, Celery and BullMQ to a pinned database first: 16 to 19 with 'torc up'.
-            """;
+    static final String NOTICE = """
+            With more than one shard, a script or a command such as RENAME or BRPOP gets CROSSSLOT unless a placement
+            rule or a hash tag keeps its keys together. MGET, MSET and DEL keep working, but are no longer atomic.""";
 
-    @Option(names = "--yes", description = "do not ask before splitting the only shard of 'torc up'")
+    @Option(names = "--yes", description = "split the only shard without asking; required without a terminal")
     private boolean isConfirmed;
 
-    /** Set for clusters of {@code torc up}, whose applications may rely on having one shard. */
+    @Option(names = "--force", description = "split the only shard even if little would spread")
+    private boolean isForced;
+
     @Option(names = "--ask", hidden = true)
+    @SuppressWarnings("UnusedVariable") // released, and now the default
     private boolean asks;
 
-    /** Prints to standard error, which leaves JSON output intact. */
-    void announce(ClusterReport report, Terminal terminal, boolean isDryRun) throws IOException {
-        if (report.topology().shards().size() != 1) {
-            return;
+    static boolean isNext(ClusterReport report) {
+        return report.topology().shards().size() == 1;
+    }
+
+    /** Returns the first shard's primary, and the running nodes of all shards. */
+    static KeyUsage usage(ClusterReport report, NodeAccess access) throws IOException {
+        Topology topology = report.topology();
+        if (topology.shards().isEmpty()) {
+            throw new IOException("the cluster is not formed yet: see torc cluster status");
         }
-        terminal.fail(NOTICE.stripTrailing());
-        if (asks && !isConfirmed && !isDryRun) {
+        Node primary = topology.primary(topology.shards().getFirst());
+        List<Node> others = NodeSettings.running(report).stream()
+                .filter(node ->
+                        topology.shardOf(node.id()) != null && !node.id().equals(primary.id()))
+                .toList();
+        return new KeyUsage(access, primary, others);
+    }
+
+    /**
+     * Shows the rules on standard error, which leaves JSON output intact, and applies them.
+     *
+     * @return null if the cluster has several shards already
+     * @throws IOException if the shard must not be split
+     */
+    @Nullable SplitPlan prepare(ClusterReport report, NodeAccess access, Terminal terminal, boolean isDryRun) throws IOException {
+        if (!isNext(report)) {
+            return null;
+        }
+        KeyUsage usage = usage(report, access);
+        SplitPlan plan = usage.plan();
+        terminal.fail(NOTICE + "\n\n" + String.join("\n", plan.lines()) + "\n");
+        check(plan);
+        if (isDryRun) {
+            return plan;
+        }
+        boolean isUnderWay = report.size() instanceof Size size && size.isWanted() && size.shards() > 1;
+        if (!isConfirmed && !isUnderWay) {
+            if (!Terminal.isInteractive()) {
+                throw new IOException("nothing was changed. Without a terminal, add --yes to split the only shard");
+            }
             Terminal.confirm();
+            plan = usage.plan(); // the applications have continued while the question was open
+            check(plan);
+        }
+        usage.apply(plan);
+        return plan;
+    }
+
+    private void check(SplitPlan plan) throws IOException {
+        if (!isForced && plan.objection().isPresent()) {
+            throw new IOException(plan.objection().orElseThrow() + "\nTo split the shard anyway, add --force");
         }
     }
 }

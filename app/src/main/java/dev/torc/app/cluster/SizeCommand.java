@@ -77,7 +77,7 @@ final class SizeCommand extends ClusterCommand.Looking {
         checkReplicas(report, size);
         checkRoom(report, size);
         if (size.shards() > 1) {
-            secondShard.announce(report, terminal, isDryRun);
+            secondShard.prepare(report, access.nodes(), terminal, isDryRun);
         }
         PrintWriter out = terminal.out();
         out.println("The cluster is to have " + SizeText.of(size) + ".");

@@ -157,8 +157,7 @@ public final class OptionsFile {
                                 "--managers="
                                         + directory.generation().voters(peers).managers(),
                                 "--password-file=" + directory.managerPassword(),
-                                "--node-password-file=" + directory.adminPassword(),
-                                "--ask")
+                                "--node-password-file=" + directory.adminPassword())
                         : List.of(
                                 target + "=" + peers.join(peer -> peer.at(peer.nodePort())),
                                 "--password-file=" + directory.adminPassword(),

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A real job queue: a program that sends jobs all the time, and a worker that starts when the test first waits for it.
- * Each job adds its number to a set.
+ * Each job adds its number to a set, and counts its run.
  */
 final class JobQueue implements AutoCloseable {
     private static final Path PROGRAMS = Path.of("src/test/queues").toAbsolutePath();
@@ -78,7 +78,7 @@ final class JobQueue implements AutoCloseable {
     }
 
     private long done() {
-        return Long.parseLong(store.expect("SCARD", "done").text());
+        return Long.parseLong(store.expect("SCARD", name + "-done").text());
     }
 
     /** Waits until a list holds some jobs. */
@@ -111,6 +111,11 @@ final class JobQueue implements AutoCloseable {
         List<String> printed = Files.readAllLines(log("sender"));
         awaitDone(Long.parseLong(printed.getLast()));
         assertThat(logs()).doesNotContain("Error", "ERROR", "Traceback");
+    }
+
+    /** Call this after {@link #finish}. */
+    void assertEachJobRanOnce() {
+        assertThat(store.expect("GET", name + "-runs").text()).as(name).isEqualTo(Long.toString(done()));
     }
 
     @Override

@@ -220,7 +220,7 @@ class WholeDatabasesTest {
             assertThat(spread.call("EVAL", "return redis.call('SELECT', 21)", "0")
                             .text())
                     .contains("CROSSSLOT");
-            assertThat(spread.call("RENAME", "a", "b").text()).contains("CROSSSLOT", "cluster-whole-databases 1");
+            assertThat(spread.call("RENAME", "a", "b").text()).contains("CROSSSLOT", "torc cluster placement add");
         }
         int other = cluster.clientPorts().get(cluster.members(1 - shardOf(21)).getFirst());
         try (RespConnection node = connect(other, 21)) {

@@ -102,7 +102,7 @@ final class ClusterPaths {
         List<List<String>> lastSlot = List.of(
                 List.of("EXISTS", "{" + tagsOf(Set.of(Collections.max(slots))).next() + "}"));
         play.fill(source);
-        cluster.torc("add-shard --no-wait").finish();
+        cluster.torc("add-shard --yes --no-wait").finish();
         SsdValues.await("the move", () -> {
             play.write(source, Double.parseDouble(target.info("memory", "used_memory")) / play.story.bytes);
             return !target.call(lastSlot).getFirst().isError();

@@ -137,7 +137,8 @@ final class UpRun {
         machines.start(
                 "a", "torc up --peers " + alive.stream().map(hosts::address).collect(Collectors.joining(",")));
         machines.awaitLine("a", "Ready at");
-        assertThat(machines.run("a", UpMachines.manual("resize --shards 2"))).containsSubsequence("CROSSSLOT", "Done");
+        assertThat(machines.run("a", UpMachines.manual("resize --shards 2")))
+                .containsSubsequence("will spread", "Done");
         alive.add("a");
         awaitWrites();
         assertNothingLost();

@@ -2,6 +2,7 @@ package dev.torc.acceptance.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.app.cluster.ClusterCommand;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.commands.feature.scripting.ScriptFigures;
@@ -26,12 +27,17 @@ import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.PeerLinks;
 import dev.torc.proxy.topology.WatchedManagers;
 import dev.torc.server.RunningServer;
+import dev.torc.store.notes.Notes;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +45,7 @@ import java.util.List;
 import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import picocli.CommandLine;
 
 /** A manager and one shard of two nodes in this process. Each node runs a proxy, and is reached through a forwarder. */
 public final class SessionCluster implements AutoCloseable {
@@ -157,6 +164,53 @@ public final class SessionCluster implements AutoCloseable {
 
     public int port(int machine) {
         return machines.get(machine).port;
+    }
+
+    /** Returns the address that applications use. */
+    public URI database(int number) {
+        return URI.create("redis://:" + APPLICATION_PASSWORD + "@" + HOST + ":" + port(0) + "/" + number);
+    }
+
+    /** Starts spare nodes without a proxy, and waits until the managers know them. */
+    public void startSpares(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            startNode();
+        }
+        await().until(() -> observer.look().idleSpares().size() >= count);
+    }
+
+    /** Runs a subcommand of {@code torc cluster} in this process, checks its exit code, and returns its output. */
+    public String torc(int exitCode, String line) throws IOException {
+        List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
+        words.add("--managers=" + managers.servers());
+        words.add("--password-file=" + Files.writeString(home.resolve("manager-password"), MANAGER_PASSWORD));
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        int code = new CommandLine(new ClusterCommand())
+                .setOut(writer)
+                .setErr(writer)
+                .execute(words.toArray(String[]::new));
+        assertThat(code).as("%s: %s", line, output).isEqualTo(exitCode);
+        return output.toString();
+    }
+
+    public List<Long> keysOfPrimaries() {
+        return machines.stream()
+                .filter(SessionCluster::leads)
+                .map(machine -> machine.node.server().state().keyspace().size())
+                .toList();
+    }
+
+    /** Returns the replica's stored record of the keys that are used together. */
+    public String replicatedCombinations() {
+        return replica()
+                .node
+                .server()
+                .state()
+                .keyspace()
+                .notes()
+                .of(Notes.COMBINATIONS)
+                .toString();
     }
 
     Machine primary() {
