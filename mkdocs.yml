@@ -27,6 +27,7 @@ nav:
       - Connect:
           - Cluster clients: cluster-clients.md
           - The proxy: proxy.md
+          - Placement rules: placement.md
           - Transactions across shards: transactions.md
           - memcached: memcached.md
           - Java: java-client.md
@@ -40,6 +41,7 @@ nav:
   - Operations:
       - Deploy:
           - torc up: operations.md
+          - Growing beyond one shard: growing.md
           - Separate services: separate-services.md
           - Kubernetes: kubernetes.md
           - Local reads: local-reads.md

@@ -13,6 +13,7 @@ import static dev.torc.commands.call.AdmissionCheck.Context.TIMEOUT;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.combinations.CombinationChecks;
 import dev.torc.commands.feature.connection.ClientList;
 import dev.torc.commands.feature.crossshard.CrossShardCheck;
 import dev.torc.commands.feature.formats.FormatCheck;
@@ -54,9 +55,11 @@ final class AdmissionOrder {
                 .add(script::checkDeclaration, SCRIPT)
                 // Does it belong on this node?
                 .add(HostedSessions.of(server).role(), COMMAND, BROADCAST)
+                .add(CombinationChecks.inScripts(call), SCRIPT)
                 .add(SlotCheck.of(call), COMMAND, BROADCAST, QUEUED, SCRIPT, RETRY, TIMEOUT)
                 .add(ClientChecks::redirect, COMMAND, QUEUED)
                 .add(new CrossShardCheck(server), COMMAND)
+                .add(CombinationChecks.ofCommands(call), COMMAND, EXEC)
                 .add(demand, COMMAND) // for EXEC: admits each QUEUED command, and adds up what they need
                 .add(state.failover(), COMMAND)
                 .add(Maintenance.of(server), COMMAND)

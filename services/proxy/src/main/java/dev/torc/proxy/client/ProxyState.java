@@ -10,6 +10,7 @@ import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.KeylessProcess;
 import dev.torc.server.hosting.LocalHosting;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.transport.Connection;
 import java.util.List;
@@ -48,6 +49,7 @@ public final class ProxyState {
     private final WrittenKeys written = new WrittenKeys();
     private final LongAdder hotReplies = new LongAdder();
     private final SlowRequests slow = new SlowRequests();
+    private final CrossSlot crossSlot = new CrossSlot();
     private final Pause pause = new Pause();
     private final AtomicInteger databases = new AtomicInteger(1);
     private final Budgets budgets = new Budgets();
@@ -124,6 +126,13 @@ public final class ProxyState {
         return whole;
     }
 
+    /** Returns the home slot of a database that is pinned or has a rule for all keys, or {@link Homes#NO_SLOT}. */
+    int homeOfWhole(Placement current, int database) {
+        return whole.has(database)
+                ? WholeDatabases.homeOf(database)
+                : current.homes().ofWhole(database);
+    }
+
     void whole(WholeDatabases told) {
         whole = told;
     }
@@ -172,6 +181,10 @@ public final class ProxyState {
     /** Forgets what is known of the nodes, because there are others now. */
     public void forgetNodes() {
         databases.set(1); // clients that are in a whole database stay there, so it stays whole until the next SELECT
+    }
+
+    CrossSlot crossSlot() {
+        return crossSlot;
     }
 
     Pause pause() {

@@ -56,13 +56,14 @@ public record MarkNotes(List<Own> own, List<Arrival> arrivals) {
         return change.effect() == Change.Effect.NOTE && text(change).startsWith(Notes.HEARD);
     }
 
-    /** Whether a change is a mark, a passing note or a transaction note. These are frequent, and change no key's value. */
+    /** Whether a change is a note that servers keep for themselves, and that changes no key's value. */
     public static boolean isBookkeeping(Change change) {
         if (change.effect() != Change.Effect.NOTE) {
             return false;
         }
         String text = text(change);
         return text.startsWith(Notes.HEARD)
+                || text.startsWith(Notes.COMBINATIONS)
                 || text.startsWith(PassingNotes.WORD)
                 || text.startsWith(TransactionNotes.WORD);
     }
