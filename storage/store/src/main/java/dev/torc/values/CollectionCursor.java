@@ -309,8 +309,16 @@ public abstract class CollectionCursor {
     }
 
     /**
+     * Returns a fingerprint of the order in which {@link #scan} visits entries. The order depends on a seed, so another
+     * process's copy of this collection may have another one.
+     */
+    public final int scanOrder() {
+        return Bytes.hash(0, 0, isLarge ? tree.seed() : seed);
+    }
+
+    /**
      * Returns the cursor for the next step after {@link #scan}, or 0 if the scan is complete. Cursors are hashes of
-     * names, which never change, and are the same in both shapes.
+     * names, and are valid while {@link #scanOrder} stays the same.
      *
      * @param cursor cursor of the step; 0 for the first one
      * @param wanted number of entries in a step; names with equal hashes stay in one step

@@ -38,14 +38,16 @@ public final class ElementScan {
     }
 
     /** Replies with a page. A collection that Redis keeps in a compact form comes whole, as it does there. */
-    private void reply(long cursor) {
+    private void reply(long number) {
         boolean hasPages = Record.encoding(call.findMetadata(call.key(), Access.OBSERVE)) == Record.LARGE;
+        ElementCursor cursor = ElementCursor.resume(number, of.scanOrder());
+        long count = cursor.mustFinish() ? Long.MAX_VALUE : options.count();
         Reply reply = call.reply();
         reply.array(2);
-        reply.bulkInteger(hasPages ? of.cursorAfter(cursor, options.count()) : 0);
+        reply.bulkInteger(hasPages ? cursor.numberAt(of.cursorAfter(cursor.position(), count)) : 0);
         long begin = reply.beginDeferred();
         if (hasPages) {
-            of.scan(cursor, options.count(), this::write);
+            of.scan(cursor.position(), count, this::write);
         } else if (type == Record.SET) {
             SetOrder.forEach(of, this::write);
         } else {

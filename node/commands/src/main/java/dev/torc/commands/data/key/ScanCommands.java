@@ -27,7 +27,7 @@ final class ScanCommands {
         ScanOptions options = ScanOptions.parse(call, 2, ScanOptions.KEYS);
         KeyPage page = new KeyPage(call, options.type(), record -> isShown(call, record, options.pattern()));
         long count = options.count();
-        boolean isPortable = call.client().hosted() != null;
+        boolean isPortable = hidesFailovers(call);
         if (isPortable) {
             ScanCursor portable = ScanCursor.of(cursor);
             cursor = positionOf(portable, call);
@@ -37,6 +37,11 @@ final class ScanCommands {
         ShieldedReads.listed(call, options.pattern());
         page.reply(Long.toUnsignedString(
                 isPortable && cursor != 0 ? ScanCursor.number(true, shortProcess(call), cursor) : cursor));
+    }
+
+    /** Whether the cursor may go unchanged to a proxy's client, whose next call may reach another process. */
+    private static boolean hidesFailovers(Call call) {
+        return call.client().hosted() != null || call.inScript() && call.server().cluster() != null;
     }
 
     /** Reads a proxy's cursor. Each process orders a slot's keys differently, so another's cursor repeats its slot. */

@@ -1,0 +1,5 @@
+/** Tests of the generic commands. */
+@NullMarked
+package dev.torc.commands.data.collection;
+
+import org.jspecify.annotations.NullMarked;
