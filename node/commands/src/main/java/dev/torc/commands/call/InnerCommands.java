@@ -1,6 +1,8 @@
 package dev.torc.commands.call;
 
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.protocol.reply.Output;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +22,9 @@ public interface InnerCommands {
      * Begins a script. Returns the error to reply if it must not run, or null.
      *
      * @param flags the flags that the script declares; null if it has no declaration
+     * @param foreseen keyless commands that the source shows. If one would need other shards, all writes are refused
      */
-    @Nullable String begin(@Nullable Set<ScriptFlag> flags);
+    @Nullable String begin(@Nullable Set<ScriptFlag> flags, List<CommandSpec> foreseen);
 
     /**
      * Runs a command for the client of the outer one. A command that may not run here replies with an error. None waits

@@ -53,6 +53,7 @@ final class AdmissionOrder {
                 .add(script::checkDeclaration, SCRIPT)
                 // Does it belong on this node?
                 .add(HostedSessions.of(server).role(), COMMAND, BROADCAST)
+                .add(script.reach(), SCRIPT)
                 .add(SlotCheck.of(call), COMMAND, BROADCAST, QUEUED, SCRIPT, RETRY, TIMEOUT)
                 .add(ClientChecks::redirect, COMMAND, QUEUED)
                 .add(demand, COMMAND) // for EXEC: admits each QUEUED command, and adds up what they need

@@ -29,6 +29,7 @@ final class ScriptRules {
     private final Execution execution;
     private final ServerChecks state;
     private final MemoryCheck memory;
+    private final ScriptReach reach;
 
     private boolean onlyReads;
     private boolean allowsOom;
@@ -41,6 +42,11 @@ final class ScriptRules {
         this.execution = execution;
         this.state = state;
         this.memory = memory;
+        this.reach = new ScriptReach(server);
+    }
+
+    ScriptReach reach() {
+        return reach;
     }
 
     /** Begins the call's script, as {@link dev.torc.commands.call.InnerCommands#begin} describes. */
@@ -100,7 +106,7 @@ final class ScriptRules {
         if (isForAdmins || spec.has(Trait.WAITS_FOR_THREADS) || spec.has(CommandFlag.NOSCRIPT)) {
             return RunningScripts.of(server).mayDebug() && isHarmlessDebugging(spec);
         }
-        return !registry.isForAllShards(spec) || server.cluster() == null;
+        return true;
     }
 
     private boolean isHarmlessDebugging(CommandSpec spec) {

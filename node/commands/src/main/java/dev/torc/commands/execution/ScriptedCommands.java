@@ -15,6 +15,7 @@ import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,13 +47,14 @@ final class ScriptedCommands implements InnerCommands {
     }
 
     @Override
-    public @Nullable String begin(@Nullable Set<ScriptFlag> flags) {
+    public @Nullable String begin(@Nullable Set<ScriptFlag> flags, List<CommandSpec> foreseen) {
         if (monitors.any()) {
             monitors.feed(call, call.nowMs());
         }
         clock.scriptBegins();
         fastPath.close();
         wasShort = true;
+        rules.reach().beginScript(foreseen);
         return rules.begin(flags);
     }
 

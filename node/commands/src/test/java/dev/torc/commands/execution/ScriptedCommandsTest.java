@@ -17,6 +17,7 @@ import dev.torc.commands.feature.connection.ConnectionCommands;
 import dev.torc.commands.feature.server.ServerCommands;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Output;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ class ScriptedCommandsTest {
     }
 
     private static void runRest(Call call) {
-        call.inner().begin(null);
+        call.inner().begin(null, List.of());
         int first = 3 + (int) call.integer(2);
         int count = call.count() - first;
         long[] addresses = new long[count];

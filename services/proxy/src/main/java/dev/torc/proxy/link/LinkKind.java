@@ -1,5 +1,6 @@
 package dev.torc.proxy.link;
 
+import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.Deferral;
@@ -40,6 +41,9 @@ public final class LinkKind {
 
     /** A command of a greeting that earlier releases refuse. */
     static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
+
+    /** Marks a connection that announces no kind of reads as a proxy's. Redis refuses it, and earlier releases ignore it. */
+    static final byte[] PROXY_CAPA = command("CLIENT", "CAPA", ProxyConnections.CAPABILITY);
 
     /** A command of a greeting that Redis refuses before 7.2. */
     static final byte[] NO_TOUCH = command("CLIENT", "NO-TOUCH", "ON");
@@ -158,6 +162,9 @@ public final class LinkKind {
         }
         if (kind == reading(kind, ProxyReads.EXACT)) {
             greeting.add(NO_TOUCH);
+        }
+        if (use == Use.BLOCKING) {
+            greeting.add(PROXY_CAPA);
         }
         List<byte[]> capas = use == Use.SHARED ? SHARED_READS_CAPAS : READS_CAPAS;
         greeting.add(use == Use.BLOCKING ? CLIENT_ID : capas.get((kind & READS) >> READS_SHIFT));

@@ -202,6 +202,9 @@ public final class NodeLink implements ConnectionHandler {
             if (Arrays.equals(command, LinkKind.NO_TOUCH)) {
                 return; // a node that refuses it counts the reads
             }
+            if (Arrays.equals(command, LinkKind.PROXY_CAPA)) {
+                return;
+            }
             if (LinkKind.tellsReads(command) && !reply.startsWith("-NOPERM")) {
                 consistency = reply.endsWith(ProxyConnections.LOCAL_READS)
                         ? Consistency.LINEARIZABLE

@@ -163,6 +163,13 @@ public final class SessionCluster implements AutoCloseable {
         return machine(true);
     }
 
+    List<Integer> portsOfPrimaries() {
+        return machines.stream()
+                .filter(SessionCluster::leads)
+                .map(machine -> machine.network.port())
+                .toList();
+    }
+
     Machine replica() {
         return machine(false);
     }
@@ -218,7 +225,7 @@ public final class SessionCluster implements AutoCloseable {
     }
 
     /** Returns when a second shard has its slots. Both shards then have this many replicas. */
-    void addShard(int replicas) throws IOException {
+    public void addShard(int replicas) throws IOException {
         for (int i = 0; i <= replicas; i++) {
             startNode();
         }

@@ -13,6 +13,10 @@ public final class ProxyConnections {
     /** The reply to a proxy's CLIENT CAPA that makes the promise. */
     public static final String LOCAL_READS = "OK local-reads";
 
+    /** The word for CLIENT CAPA on a proxy's connections that announce no kind of reads. */
+    public static final String CAPABILITY = "proxy";
+
+    private static final StateKey<Client, Boolean> ANNOUNCED = new StateKey<>(_ -> true);
     private static final StateKey<Client, Boolean> PROMISED = new StateKey<>(_ -> false);
 
     private ProxyConnections() {}
@@ -27,6 +31,16 @@ public final class ProxyConnections {
     /** Whether a client is a proxy's connection, or a session that a proxy has opened. */
     public static boolean includes(Client client) {
         return client.hosted() != null || client.states().find(PROMISED) != null;
+    }
+
+    /** Notes that a connection has announced {@link #CAPABILITY}. */
+    public static void announce(Client client) {
+        client.states().set(ANNOUNCED, true);
+    }
+
+    /** Whether a connection's requests come from clients that take the cluster for one server. */
+    public static boolean hidesShards(Client client) {
+        return includes(client) || client.states().find(ANNOUNCED) != null;
     }
 
     static boolean needsLease(Client client) {

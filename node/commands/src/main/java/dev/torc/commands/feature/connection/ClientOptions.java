@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.connection;
 
+import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.protocol.reply.Deferral;
 import dev.torc.protocol.reply.Errors;
@@ -81,6 +82,8 @@ public final class ClientOptions {
                 call.acceptDeferredReplies();
             } else if (call.is(i, "stale-reads")) {
                 call.acceptStaleReads();
+            } else if (call.is(i, ProxyConnections.CAPABILITY)) {
+                call.noteProxy();
             }
             for (ProxyReads reads : ProxyReads.values()) {
                 if (call.is(i, reads.capability())) {

@@ -42,6 +42,9 @@ public interface ConnectionCall extends Arguments {
     /** Lets the client get replies before they are safe, and their verdicts later. Only a node does that. */
     default void acceptDeferredReplies() {}
 
+    /** Notes that the connection is a proxy's, without changing how its reads are served. */
+    default void noteProxy() {}
+
     /** Returns the reply to a proxy that has introduced its connection. */
     default String greetProxy() {
         return "OK";

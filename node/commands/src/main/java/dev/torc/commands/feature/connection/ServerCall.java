@@ -68,6 +68,11 @@ record ServerCall(Call call) implements ConnectionCall {
     }
 
     @Override
+    public void noteProxy() {
+        ProxyConnections.announce(call.client());
+    }
+
+    @Override
     public String greetProxy() {
         return ProxyConnections.greet(call.server(), call.client());
     }

@@ -73,12 +73,15 @@ record Library(String name, String source, Map<String, Function> functions) {
         return new Library(name, source, functions);
     }
 
-    /** Marks the functions that need only the locks of their keys. */
+    /** Marks the functions that need only the locks of their keys, and foresees the commands of the others. */
     private static void findKeyUse(FunctionBody text, Map<String, Function> functions, ServerState server) {
         try {
             KeyUse keys = new KeyUse(server.commands(), text);
-            functions.replaceAll((_, function) ->
-                    keys.functionKeepsToKeys(Chunk.idOf(function.body())) ? function.keepingToKeys() : function);
+            ForeseenCommands foreseen = new ForeseenCommands(server.commands(), text);
+            functions.replaceAll((_, function) -> {
+                int id = Chunk.idOf(function.body());
+                return keys.functionKeepsToKeys(id) ? function.keepingToKeys() : function.foreseeing(foreseen.ofFunction(id));
+            });
         } catch (StackOverflowError _) {
             // The text is nested too deeply to tell, so the remaining functions lock all partitions.
         }
@@ -187,7 +190,7 @@ record Library(String name, String source, Map<String, Function> functions) {
         if (!(args.get(2) instanceof LuaFunction body)) {
             throw CommandError.of("ERR second argument to redis.register_function must be a function");
         }
-        return new Function(name.toString(), args.lua(), body, null, ScriptFlag.none(), false);
+        return new Function(name.toString(), args.lua(), body, null, ScriptFlag.none());
     }
 
     private static Function named(Arguments args) {
@@ -228,7 +231,7 @@ record Library(String name, String source, Map<String, Function> functions) {
             throw CommandError.of("ERR redis.register_function must get a callback argument");
         }
         return new Function(
-                name.toString(), args.lua(), body, description == null ? null : description.toString(), flags, false);
+                name.toString(), args.lua(), body, description == null ? null : description.toString(), flags);
     }
 
     private static LuaString string(@Nullable Object value, String argument) {

@@ -3,12 +3,15 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.heap.SharedHeap;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.syntax.CodeSize;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import dev.torc.text.Digests;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param flags the flags in the first line; null if the script has no such line
  * @param keepsToKeys whether the text shows that all keys come from {@code KEYS}
  * @param mayWrite false if the text shows that it calls no write
+ * @param foreseen see {@link ForeseenCommands}
  */
 record Script(
         String sha1,
@@ -27,7 +31,8 @@ record Script(
         Chunk chunk,
         @Nullable Set<ScriptFlag> flags,
         boolean keepsToKeys,
-        boolean mayWrite) {
+        boolean mayWrite,
+        List<CommandSpec> foreseen) {
 
     /** @throws CommandException if the script is invalid */
     static Script compile(LuaString source, CommandRegistry commands) {
@@ -46,10 +51,14 @@ record Script(
         Chunk chunk;
         boolean[] keepsToKeys = {false};
         boolean[] mayWrite = {true};
+        List<CommandSpec> foreseen = new ArrayList<>();
         try {
             chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body, tree -> {
                 keepsToKeys[0] = new KeyUse(commands, tree).scriptKeepsToKeys();
                 mayWrite[0] = WriteUse.mayWrite(commands, tree);
+                if (!keepsToKeys[0]) {
+                    foreseen.addAll(new ForeseenCommands(commands, tree).ofScript());
+                }
             });
         } catch (LuaError e) {
             throw new CommandException("ERR Error compiling script (new function): " + e.getMessage());
@@ -60,7 +69,8 @@ record Script(
                 chunk,
                 declares ? flags : null,
                 keepsToKeys[0],
-                mayWrite[0]);
+                mayWrite[0],
+                List.copyOf(foreseen));
     }
 
     private static void addFlags(String option, Set<ScriptFlag> to) {

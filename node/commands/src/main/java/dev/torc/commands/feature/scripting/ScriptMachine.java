@@ -2,6 +2,7 @@ package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Reply;
@@ -12,6 +13,7 @@ import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.ScriptStopped;
 import dev.torc.script.value.Values;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +57,7 @@ final class ScriptMachine {
     void run(Script script) {
         try {
             LuaFunction body = script.chunk().function(scripts.globals());
-            run(ScriptKind.SCRIPT, script.sha1(), script.flags(), luaOfScripts, body);
+            run(ScriptKind.SCRIPT, script.sha1(), script.flags(), script.foreseen(), luaOfScripts, body);
         } finally {
             scripts.show(false, false); // each event loop would keep its last arguments
         }
@@ -72,11 +74,11 @@ final class ScriptMachine {
             lua.limitBy(run);
             lua.host(calls);
         }
-        run(ScriptKind.FUNCTION, function.name(), function.flags(), lua, function.body());
+        run(ScriptKind.FUNCTION, function.name(), function.flags(), function.foreseen(), lua, function.body());
     }
 
-    private void run(ScriptKind kind, String name, @Nullable Set<ScriptFlag> flags, LuaState lua, LuaFunction body) {
-        String refusal = call.inner().begin(flags);
+    private void run(ScriptKind kind, String name, @Nullable Set<ScriptFlag> flags, List<CommandSpec> foreseen, LuaState lua, LuaFunction body) {
+        String refusal = call.inner().begin(flags, foreseen);
         if (refusal != null) {
             call.reply().error(refusal);
             return;

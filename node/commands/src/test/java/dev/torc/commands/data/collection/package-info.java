@@ -1,4 +1,4 @@
-/** Tests of the generic commands. */
+/** Tests of what the commands on collections share. */
 @NullMarked
 package dev.torc.commands.data.collection;
 

@@ -1,0 +1,98 @@
+package dev.torc.commands.execution;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.feature.cluster.ProxyConnections;
+import dev.torc.store.hashing.Slots;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses a script's commands that would need other shards, because a script runs on one. If the source shows that such
+ * a command is coming, the script's writes are refused too, so that it has no effect. One per event loop.
+ */
+final class ScriptReach implements AdmissionCheck {
+    /** Cluster clients send these to each shard on purpose, but a proxy's clients expect the whole database. */
+    private static final Set<String> ON_ALL_KEYS = Set.of("dbsize", "flushall", "flushdb", "keys", "randomkey", "scan");
+
+    private static final List<ClusterView.SlotRange> ALL_SLOTS = List.of(new ClusterView.SlotRange(0, Slots.COUNT - 1));
+
+    private final ServerState server;
+    private List<CommandSpec> foreseen = List.of();
+
+    /** The topology when the script began, so that a new shard cannot stop it halfway. */
+    private @Nullable ClusterView view;
+
+    ScriptReach(ServerState server) {
+        this.server = server;
+    }
+
+    /** @param commands see {@link dev.torc.commands.call.InnerCommands#begin} */
+    void beginScript(List<CommandSpec> commands) {
+        foreseen = commands;
+        view = server.cluster() instanceof Cluster cluster ? cluster.view() : null;
+    }
+
+    @Override
+    public boolean isOn() {
+        return server.cluster() != null;
+    }
+
+    @Override
+    public Verdict check(Call call, long hash, Context context) {
+        if (view == null) {
+            return Verdict.RUN_REPEATS;
+        }
+        String error = refusal(call, call.spec(), view);
+        if (call.spec().isWrite() || call.spec().has(Trait.MAY_REPLICATE)) {
+            for (int i = 0; error == null && i < foreseen.size(); i++) {
+                error = refusal(call, foreseen.get(i), view);
+            }
+        }
+        return error == null ? Verdict.RUN_REPEATS : Verdict.refuse(error);
+    }
+
+    private @Nullable String refusal(Call call, CommandSpec spec, ClusterView view) {
+        if (server.commands().isForAllShards(spec)) {
+            return view.shards().size() == 1 || spec.has(Trait.IN_DATABASE) && isPinned(call)
+                    ? null
+                    : "ERR a script runs on one shard, so its " + nameOf(spec)
+                            + " would not reach the others. Send that command outside the script";
+        }
+        return !ON_ALL_KEYS.contains(spec.fullName())
+                        || !ProxyConnections.hidesShards(call.client())
+                        || hasAllKeys(call, spec, view)
+                ? null
+                : "ERR a script runs on one shard, so its " + nameOf(spec)
+                        + " would miss the keys of the others. Send that command outside the script"
+                        + (spec.has(Trait.ALL_DATABASES) ? "" : ", or use a pinned database");
+    }
+
+    /**
+     * Whether this node has all keys that a command can see.
+     *
+     * @param spec the call's own command, or a foreseen one whose arguments are not known yet
+     */
+    private static boolean hasAllKeys(Call call, CommandSpec spec, ClusterView view) {
+        return isPinned(call) && !spec.has(Trait.ALL_DATABASES)
+                || view.myShard() instanceof ClusterView.Shard mine
+                        && view.slots(view.shards().indexOf(mine)).equals(ALL_SLOTS);
+    }
+
+    /** {@link SlotCheck} admits a script in a pinned database only on that database's shard. */
+    private static boolean isPinned(Call call) {
+        return call.keyspace().whole().has(call.db());
+    }
+
+    private static String nameOf(CommandSpec spec) {
+        return spec.fullName().replace('|', ' ').toUpperCase(Locale.ROOT);
+    }
+}
