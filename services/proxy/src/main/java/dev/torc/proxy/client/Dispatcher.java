@@ -71,6 +71,7 @@ final class Dispatcher {
     private final LocalCommands local;
     private final Splitter splitter;
     private final KeyScans scans;
+    private final AdminCommands admin;
     private boolean isSendingApart;
 
     Dispatcher(ClientLoop loop) {
@@ -87,6 +88,7 @@ final class Dispatcher {
         }
         this.splitter = new Splitter(loop, this);
         this.scans = new KeyScans(loop);
+        this.admin = new AdminCommands(loop, splitter);
     }
 
     private static boolean awaitsCluster(CommandSpec spec) {
@@ -126,7 +128,10 @@ final class Dispatcher {
         if (refusal == null && spec != null && loop.placement().isMemcached() && !isServedBeforeMemcached(spec)) {
             refusal = "ERR the servers behind the proxy are memcached (expected: a client of memcached's protocol)";
         }
-        Route route = spec == null ? Route.REFUSED : routes[spec.index()].of(client);
+        Route route = spec == null ? Route.REFUSED : admin.route(client, spec, routes[spec.index()]);
+        if (refusal == null && spec != null) {
+            refusal = admin.refusal(client, spec, route, words);
+        }
         if (refusal == null && route == Route.SETTINGS && !showsSettings()) {
             refusal = "ERR only some settings are served by the proxy (expected: sent to a node itself, or one of "
                     + String.join(", ", new TreeSet<>(SETTINGS_SHOWN)) + ")";
@@ -288,6 +293,7 @@ final class Dispatcher {
                 spec.isAllowBusy() ? splitter.control(client, spec, words) : splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
             case PREFIXES -> splitter.sumPrefixes(client, words);
+            case ADMIN -> admin.send(client, spec, words);
             case SEARCH -> search(client, spec);
             case SCAN -> scans.send(client, words);
             case SUBSCRIBE, USERS, REFUSED -> {

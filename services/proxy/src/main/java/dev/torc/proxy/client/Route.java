@@ -35,6 +35,8 @@ enum Route {
     SUBSCRIBE,
     /** Sent to any node for users of the nodes, who may be allowed to manage users. Refused to others. */
     USERS,
+    /** Sent to all primaries by {@link AdminCommands}. */
+    ADMIN,
     /** Refused, because it makes no sense on a proxy. */
     REFUSED;
 
@@ -64,7 +66,7 @@ enum Route {
      * another.
      */
     boolean needsCheck() {
-        return this == LOCAL || this == SPLIT || this == SCAN || this == SUBSCRIBE;
+        return this == LOCAL || this == SPLIT || this == SCAN || this == SUBSCRIBE || this == ADMIN;
     }
 
     /** Returns the routes of all commands, by {@link CommandSpec#index}. */

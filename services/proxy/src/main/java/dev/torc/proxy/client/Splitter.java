@@ -174,6 +174,28 @@ final class Splitter {
         return true;
     }
 
+    /** Sends an administrative command to primaries, on connections of its own because it may take long. */
+    boolean administer(Client client, CommandWords words, List<Shard> shards, boolean readOnly, Supplier<Merge> merges) {
+        if (client.mustWaitForAll()) {
+            return false;
+        }
+        if (shards.isEmpty()) {
+            return client.refuse(Errors.CLUSTER_DOWN);
+        }
+        Merge merge = merges.get();
+        for (Shard shard : shards) {
+            ClientRequest request = new ClientRequest(client.queue());
+            request.group = shard.group();
+            request.readOnly = readOnly;
+            request.needsPrimary = true;
+            request.alone = true;
+            request.merge = merge;
+            dispatcher.send(client, request, encoder.all(words));
+        }
+        client.waitForAll();
+        return true;
+    }
+
     /** Sends TORC PREFIXES to every node once. A node that fails is reported as missing instead of being retried. */
     boolean sumPrefixes(Client client, CommandWords words) {
         if (client.mustWaitForAll()) {

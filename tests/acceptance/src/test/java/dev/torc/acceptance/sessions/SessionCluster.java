@@ -128,7 +128,7 @@ public final class SessionCluster implements AutoCloseable {
                 new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, SECRET, false, PeerLinks.NONE);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
         ClientSettings clients = new ClientSettings(
-                tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true, 0);
+                tenants, 1_000, 0, 3 * TIMEOUT_MS, 0, 0, false, 0, RedisVersion.TEXT, links, true, 0);
         proxies.add(new ProxyServer(
                 "test",
                 new ProxySettings(

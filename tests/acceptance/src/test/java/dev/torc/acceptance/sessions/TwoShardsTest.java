@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +33,7 @@ class TwoShardsTest {
     private static final String ONE_SHARD = "-ERR a script runs on one shard";
 
     private static SessionCluster cluster;
+    private static List<String> privilegesWithOneShard = List.of();
 
     private final List<RespConnection> connections = new ArrayList<>();
     private RespConnection application;
@@ -75,6 +77,8 @@ class TwoShardsTest {
                 .isEqualTo(":1\r\n");
         assertThat(eval("redis.call('invalidate', 'tag', 't') return redis.call('exists', KEYS[1])"))
                 .isEqualTo(":0\r\n");
+
+        privilegesWithOneShard = privileges();
 
         List<String> names = IntStream.range(0, 600).mapToObj(i -> "n" + i).toList();
         List<Scan> scans = IntStream.range(0, 8).mapToObj(i -> new Scan("set" + i)).toList();
@@ -149,6 +153,83 @@ class TwoShardsTest {
                 .isEqualTo(":0\r\n");
         assertThat(eval("return redis.call('flushall')")).startsWith(ONE_SHARD);
         assertThat(eval("return redis.call('invalidate', 'tag', 't')")).startsWith(ONE_SHARD);
+    }
+
+    private RespConnection administrator() throws IOException {
+        return connect(cluster.port(1), SessionCluster.ADMIN_PASSWORD);
+    }
+
+    private List<String> askPrimaries(String command) throws IOException {
+        List<String> replies = new ArrayList<>();
+        for (int port : cluster.portsOfPrimaries()) {
+            replies.add(say(connect(port, SessionCluster.ADMIN_PASSWORD), command));
+        }
+        return replies;
+    }
+
+    /** Returns which settings the applications' password can read, and how its other requests end. */
+    private List<String> privileges() {
+        Stream<String> settings = application.expect("CONFIG", "GET", "*").entries().stream()
+                .map(setting -> setting.getFirst().text());
+        Stream<String> replies = Stream.of("""
+                CONFIG GET requirepass; CONFIG SET hz 11; CONFIG SET notify-keyspace-events K hz 11; CONFIG RESETSTAT
+                CONFIG REWRITE; ACL LIST; ACL SETUSER x on; ACL LOG; ACL WHOAMI; BGSAVE; SAVE; LASTSAVE; HOTKEYS GET
+                HOTKEYS START METRICS 1 CPU; LATENCY LATEST; LATENCY RESET; LATENCY DOCTOR; LATENCY HISTOGRAM get
+                MEMORY STATS; MEMORY DOCTOR; MEMORY PURGE; MEMORY USAGE k; TORC CONFIG GET; SHIELD LIST; SLOWLOG LEN
+                MODULE LIST""".split("; |\n"))
+                .map(command -> command + ": " + say(application, command).replaceAll("^([^-]).*|(?s)\\n.*", "$1"));
+        return Stream.concat(settings, replies).toList();
+    }
+
+    @Test
+    void theApplicationsPasswordKeepsItsPrivilegesAndGainsNone() {
+        assertThat(privileges()).isEqualTo(privilegesWithOneShard).doesNotContain("requirepass");
+        assertThat(say(application, "MULTI; ACL LIST; CONFIG GET requirepass; EXEC"))
+                .contains("-NOPERM", "-EXECABORT")
+                .doesNotContain(SessionCluster.ADMIN_PASSWORD);
+    }
+
+    @Test
+    void theAdminPasswordChangesAllShards() throws IOException {
+        RespConnection admin = administrator();
+        assertThat(say(admin, "CONFIG SET slowlog-max-len 77; ACL SETUSER shop on >secret +get ~a*"))
+                .isEqualTo("+OK +OK");
+        assertThat(askPrimaries("CONFIG GET slowlog-max-len")).hasSize(2).allMatch(reply -> reply.endsWith(" 77"));
+        assertThat(say(admin, "CONFIG GET requirepass; CONFIG REWRITE"))
+                .endsWith(SessionCluster.ADMIN_PASSWORD + " +OK");
+        assertThat(say(application, "SLOWLOG GET 128")).contains("(redacted)").doesNotContain("secret");
+
+        RespConnection shop = connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD);
+        say(shop, "AUTH shop secret");
+        assertThat(say(shop, "BGSAVE")).startsWith("-NOPERM");
+        IntStream.range(0, 20).forEach(i -> say(shop, "GET k" + i));
+        assertThat(admin.expect("ACL", "LOG", "100").items()).hasSize(20);
+        assertThat(admin.expect("ACL", "LOG").items()).hasSize(10);
+        assertThat(say(admin, "ACL LOG RESET; ACL LOG; ACL DELUSER shop")).isEqualTo("+OK *0 :1");
+
+        assertThat(say(admin, "BGSAVE SCHEDULE")).startsWith("+Background saving");
+        SessionCluster.await()
+                .untilAsserted(() ->
+                        assertThat(askPrimaries("INFO persistence")).noneMatch(info -> info.contains("rdb_saves:0")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "3"})
+    void statisticsCoverAllShards(String protocol) throws IOException {
+        RespConnection admin = administrator();
+        admin.expect("HELLO", protocol);
+        assertThat(say(admin, "CONFIG RESETSTAT; HOTKEYS START METRICS 1 NET COUNT 64"))
+                .isEqualTo("+OK +OK");
+        IntStream.range(0, 20).forEach(i -> say(application, "SET k" + i + " " + "x".repeat(100 * i + 1)));
+        assertThat(say(admin, "HOTKEYS STOP")).isEqualTo("+OK");
+
+        assertThat(say(admin, "HOTKEYS GET"))
+                .contains("selected-slots *1 *2 :0 :16383")
+                .containsPattern("by-net-bytes .40 .3 k19 :\\d+ .3 k18 :\\d+ .3 k17 ");
+        assertThat(say(admin, "MEMORY STATS")).contains("keys.count :20 ");
+        assertThat(say(admin, "LATENCY HISTOGRAM set")).contains("calls :20 ").endsWith(":20");
+        assertThat(admin.expect("MEMORY", "DOCTOR").text().split("# 127.0.0.1:", -1)).hasSize(3);
+        assertThat(say(admin, "HOTKEYS RESET; HOTKEYS GET")).isEqualTo(protocol.equals("2") ? "+OK $-1" : "+OK _");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.users.PermissionCheck;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
@@ -37,6 +38,9 @@ final class ClusterConfigCommand {
             values.forEach(call.reply()::field);
         } else {
             requirePermission(call, "config|set");
+            if (call.is(2, "set") && ProxyConnections.hidesShards(call.client())) {
+                requireValid(call.texts(FIRST_NAME)); // the proxy's client has sent CONFIG SET
+            }
             stored.change(call, changes(call));
         }
     }
@@ -57,10 +61,14 @@ final class ClusterConfigCommand {
 
     /** CONFIG SET of a client that sees the cluster as one server. Invalid values get a server's own errors. */
     static void setForHostedClient(Call call) {
-        if (new Settings(".").set(call.texts(2), false) instanceof String error) {
+        requireValid(call.texts(2));
+        StoredSettings.of(call.server()).change(call, pairs(call.texts(2)));
+    }
+
+    private static void requireValid(List<String> namesAndValues) {
+        if (new Settings(".").set(namesAndValues, false) instanceof String error) {
             throw new CommandException(error);
         }
-        StoredSettings.of(call.server()).change(call, pairs(call.texts(2)));
     }
 
     private static Map<String, Optional<String>> pairs(List<String> words) {
