@@ -32,11 +32,12 @@ final class SelectCommand {
 
     /** Returns false if the command must first wait for earlier replies. */
     boolean run(Client client, CommandWords words) {
-        int database;
-        try {
-            database = Integer.parseInt(words.text(1));
-        } catch (NumberFormatException e) {
+        if (!words.isInteger(1)) {
             return client.refuse(Errors.NOT_AN_INTEGER);
+        }
+        int database = (int) words.integer(1);
+        if (database != words.integer(1)) {
+            return client.refuse(Errors.notBetween(Integer.MIN_VALUE, Integer.MAX_VALUE));
         }
         if (database < 0 || database >= LinkKind.DATABASES_MAX) {
             return client.refuse(Errors.DB_OUT_OF_RANGE);

@@ -107,7 +107,8 @@ final class Subscriptions {
         } else if (spec.name().equals("monitor")) {
             monitor.begin(encoder);
         } else if (!spec.name().equals("ping")) {
-            client.refuse(Errors.notWhileSubscribed(spec.fullName()));
+            String error = Errors.notWhileSubscribed(spec.fullName());
+            client.refuse(spec.name().equals("exec") ? Errors.execAborted(error.substring("ERR ".length())) : error);
         } else if (words.count() > 2) {
             client.refuse(Rejection.wrongArity(spec));
         } else {
