@@ -144,7 +144,7 @@ class OwnConnectionsTest {
         other.say("SET a 1");
         assertThat(client.say("CLIENT TRACKING ON")).startsWith("-ERR").contains("HELLO 3");
         track("");
-        assertThat(client.say("CLIENT TRACKINGINFO")).isEqualTo("%3 $5 flags *1 $2 on $8 redirect :0 $8 prefixes *0 ");
+        assertThat(client.say("CLIENT TRACKINGINFO")).isEqualTo("%3 $5 flags ~1 $2 on $8 redirect :0 $8 prefixes *0 ");
         assertThat(client.say("GET a")).isEqualTo("$1 1 ");
         other.say("SET b 1");
         other.say("SET a 2");

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class AdminCommands {
     private static final Set<String> NAMES = Set.of("""
             acl|load acl|log acl|save bgrewriteaof bgsave config|get config|resetstat config|rewrite config|set
+            function|delete function|flush function|load function|restore
             hotkeys|get hotkeys|reset hotkeys|start hotkeys|stop lastsave latency|doctor latency|graph latency|histogram
             latency|history latency|latest latency|reset memory|doctor memory|malloc-stats memory|purge
             memory|stats""".split("\\s"));
@@ -75,6 +76,8 @@ final class AdminCommands {
                         true,
                         () -> AdminMerges.ofSettings(pool, name -> !hidesSecrets || ApplicationCommands.mayRead(name)));
             }
+            case "function|delete", "function|flush", "function|load", "function|restore" ->
+                change(client, words, shards.stream().limit(1).toList()); // the nodes share their functions
             case "hotkeys|start" -> IntStream.range(2, words.count()).anyMatch(i -> words.is(i, "slots"))
                     ? client.refuse("ERR SLOTS parameter cannot be used in non-cluster mode")
                     : change(client, words, shards);

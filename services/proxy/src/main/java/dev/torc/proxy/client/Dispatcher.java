@@ -150,6 +150,10 @@ final class Dispatcher {
                 return false;
             }
         }
+        if (refusal != null && spec != null && spec.name().equals("exec")) {
+            client.transaction().discard();
+            return client.refuse(Errors.execAborted(refusal.replaceFirst("^ERR ", "")));
+        }
         if (refusal != null || spec == null) {
             client.transaction().refused();
             return client.refuse(String.valueOf(refusal));

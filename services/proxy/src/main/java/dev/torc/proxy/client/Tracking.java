@@ -196,7 +196,7 @@ final class Tracking {
     /** Returns the reply to CLIENT TRACKINGINFO. */
     byte[] info() {
         Answer answer = new Answer(client.state().resp3).map(3).bulk("flags");
-        answer.array(1 + options.size()).bulk(isOn() ? "on" : "off");
+        answer.set(1 + options.size()).bulk(isOn() ? "on" : "off");
         options.forEach(answer::bulk);
         answer.bulk("redirect").integer(isOn() ? 0 : -1).bulk("prefixes").array(prefixes.size());
         prefixes.forEach(answer::bulk);

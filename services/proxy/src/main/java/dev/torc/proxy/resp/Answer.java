@@ -56,6 +56,11 @@ public final class Answer {
         return this;
     }
 
+    public Answer set(int count) {
+        text.append(resp3 ? '~' : '*').append(count).append("\r\n");
+        return this;
+    }
+
     public Answer push(int count) {
         text.append(resp3 ? '>' : '*').append(count).append("\r\n");
         return this;

@@ -19,6 +19,8 @@ final class Differences {
     private static final Pattern ROW =
             Pattern.compile("\\| `((?:[^`])+)` \\| `((?:[^`])+)` \\| `((?:[^`])+)` \\| .+ \\|");
 
+    private static final Pattern REFUSAL = Pattern.compile("\\| `-([^`]+)` \\| [^`].* \\|");
+
     /** Stands for the reply where the server under test lacks a field of INFO, a setting, and the like. */
     static final String MISSING = "(missing)";
 
@@ -28,6 +30,8 @@ final class Differences {
     private record Row(Pattern request, Pattern expected, Pattern actual) {}
 
     private final List<Row> rows = new ArrayList<>();
+
+    private final List<Pattern> refusals = new ArrayList<>();
 
     private Differences() {}
 
@@ -51,7 +55,16 @@ final class Differences {
                 .filter(Matcher::matches)
                 .forEach(row -> differences.rows.add(
                         new Row(glob(row.group(1).toLowerCase(Locale.ROOT)), glob(row.group(2)), glob(row.group(3)))));
+        page.lines()
+                .map(REFUSAL::matcher)
+                .filter(Matcher::matches)
+                .forEach(row -> differences.refusals.add(glob(row.group(1))));
         return differences;
+    }
+
+    /** Whether the page lists an error as one with which a proxy for several shards refuses a command. */
+    boolean isRefusal(String error) {
+        return refusals.stream().anyMatch(refusal -> refusal.matcher(error).matches());
     }
 
     int size() {

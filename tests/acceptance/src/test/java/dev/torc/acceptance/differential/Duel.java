@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Redis and a server under test, side by side. Every run starts from an empty key space and new connections. */
 final class Duel implements AutoCloseable {
@@ -47,6 +49,75 @@ final class Duel implements AutoCloseable {
         }
         compareKeys(mismatches);
         return mismatches;
+    }
+
+    /**
+     * The same for a server that may refuse commands. It gets each command first, and Redis gets only those that it has
+     * accepted, so the final comparison also shows that a refused command had no effect.
+     */
+    List<Mismatch> runUnlessRefused(List<Step> steps, Script.Session session, Predicate<String> isRefusal) {
+        start();
+        List<Mismatch> mismatches = new ArrayList<>();
+        long nowMs = System.currentTimeMillis();
+        boolean hasRefused = false;
+        for (Step step : steps) {
+            lag.beginStep();
+            switch (step) {
+                case Step.Call call -> hasRefused |= !callUnlessRefused(call, session, nowMs, isRefusal, mismatches);
+                case Step.Wait wait -> {
+                    if (blockUnlessAnswered(wait, session, nowMs, mismatches) instanceof RespReply reply) {
+                        if (!hasRefused && !(reply.isError() && isRefusal.test(reply.text()))) {
+                            mismatches.add(new Mismatch(wait.toString(), waits(true), reply.toString()));
+                        }
+                        return mismatches; // the later steps count on a client that waits
+                    }
+                }
+                case Step.Read read -> {
+                    if (hasRefused && !redis.hasInputSoon(read.client(), session)) {
+                        return mismatches; // a refused command was to cause this reply
+                    }
+                    read(read, session, mismatches);
+                }
+                case Step.Scan scan -> scan(scan, session, mismatches);
+                case Step.Raw raw -> raw(raw, session, mismatches);
+                case Step.Close close -> hangUp(close.client());
+                case Step.Sleep sleep -> sleep(sleep.ms());
+            }
+        }
+        compareKeys(mismatches);
+        return mismatches;
+    }
+
+    /** Returns the reply of the server under test if it does not block, and then sends nothing to Redis. */
+    private @Nullable RespReply blockUnlessAnswered(
+            Step.Wait wait, Script.Session session, long nowMs, List<Mismatch> mismatches) {
+        Step.Call call = new Step.Call(wait.client(), Step.Match.EXACT, wait.words());
+        tested.id(wait.client(), session);
+        RespConnection right = send(tested, call, session, nowMs);
+        if (!tested.awaitReplyOrBlock(wait.client(), session)) {
+            return right.read();
+        }
+        redis.id(wait.client(), session);
+        send(redis, call, session, nowMs);
+        if (!redis.awaitReplyOrBlock(wait.client(), session)) {
+            mismatches.add(new Mismatch(wait.toString(), waits(false), waits(true)));
+        }
+        return null;
+    }
+
+    /** Returns false if the server under test has refused the command. */
+    private boolean callUnlessRefused(
+            Step.Call call, Script.Session session, long nowMs, Predicate<String> isRefusal, List<Mismatch> mismatches) {
+        RespReply actual = send(tested, call, session, nowMs).read();
+        if (actual.isError() && isRefusal.test(actual.text())) {
+            // An unknown command aborts an open transaction, as the refusal has done.
+            redis.client(call.client(), session).call(call.words().equals(EXEC) ? "DISCARD" : "REFUSED");
+            return false;
+        }
+        RespReply expected = send(redis, call, session, nowMs).read();
+        compare(call, expected, actual, mismatches);
+        closeIfEnded(call, expected, actual);
+        return true;
     }
 
     /**
@@ -284,7 +355,7 @@ final class Duel implements AutoCloseable {
 
     private void compareKeys(List<Mismatch> mismatches) {
         long lagMs = lag.ms();
-        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control()), lagMs));
+        mismatches.addAll(KeyspaceDump.of(redis).compare(KeyspaceDump.of(tested), lagMs));
     }
 
     @SuppressWarnings("ThreadSleep")

@@ -43,7 +43,8 @@ final class KeyspaceDump {
     private KeyspaceDump() {}
 
     /** Reads every key of all databases. */
-    static KeyspaceDump of(RespConnection connection) {
+    static KeyspaceDump of(Side side) {
+        RespConnection connection = side.control();
         KeyspaceDump dump = new KeyspaceDump();
         List<List<String>> requests = new ArrayList<>();
         for (int db = 0; db < DATABASES; db++) {
@@ -55,14 +56,15 @@ final class KeyspaceDump {
             List<RespReply> keys = replies.get(2 * db + 1).items();
             if (!keys.isEmpty()) {
                 dump.readDatabase(
-                        connection, db, keys.stream().map(RespReply::text).toList());
+                        side, db, keys.stream().map(RespReply::text).toList());
             }
         }
         connection.expect("SELECT", "0");
         return dump;
     }
 
-    private void readDatabase(RespConnection connection, int db, List<String> keys) {
+    private void readDatabase(Side side, int db, List<String> keys) {
+        RespConnection connection = side.control();
         List<List<String>> requests = new ArrayList<>();
         requests.add(List.of("SELECT", Integer.toString(db)));
         for (String key : keys) {
@@ -76,7 +78,7 @@ final class KeyspaceDump {
             List<RespReply> facts = replies.subList(1 + 4 * i, 5 + 4 * i);
             String value = facts.get(3).toString();
             if (facts.get(3).isError()) {
-                value = connection.call("DEBUG", "DIGEST-VALUE", keys.get(i)).toString();
+                value = side.server().digest(connection, db, keys.get(i)).toString();
             }
             entries.put(
                     "db " + db + " key " + Quoting.quote(keys.get(i)),

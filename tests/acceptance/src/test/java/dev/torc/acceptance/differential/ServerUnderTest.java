@@ -1,6 +1,7 @@
 package dev.torc.acceptance.differential;
 
 import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
 import java.io.IOException;
 
 /** A running server that speaks Redis's protocol. */
@@ -15,6 +16,11 @@ interface ServerUnderTest extends AutoCloseable {
     /** Opens a connection that needs no further login. */
     default RespConnection connect(int timeoutMs) throws IOException {
         return new RespConnection(host(), port(), timeoutMs);
+    }
+
+    /** Returns the reply to DEBUG DIGEST-VALUE. The connection has selected the key's database. */
+    default RespReply digest(RespConnection connection, int db, String key) {
+        return connection.call("DEBUG", "DIGEST-VALUE", key);
     }
 
     @Override

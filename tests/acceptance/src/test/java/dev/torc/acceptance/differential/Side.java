@@ -164,6 +164,12 @@ final class Side implements AutoCloseable {
         return false;
     }
 
+    /** Whether a client has a reply or message to read, once the server has seen all earlier commands. */
+    boolean hasInputSoon(String name, Script.Session session) {
+        awaitTurns();
+        return client(name, session).hasInput();
+    }
+
     /** Lets the server go round its event loop, so that it has seen what was sent to it before. */
     void awaitTurns() {
         control().call("PING");

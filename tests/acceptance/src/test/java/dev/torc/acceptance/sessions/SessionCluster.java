@@ -163,7 +163,7 @@ public final class SessionCluster implements AutoCloseable {
         return machine(true);
     }
 
-    List<Integer> portsOfPrimaries() {
+    public List<Integer> portsOfPrimaries() {
         return machines.stream()
                 .filter(SessionCluster::leads)
                 .map(machine -> machine.network.port())

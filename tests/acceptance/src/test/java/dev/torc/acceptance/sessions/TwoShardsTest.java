@@ -156,7 +156,7 @@ class TwoShardsTest {
     }
 
     private RespConnection administrator() throws IOException {
-        return connect(cluster.port(1), SessionCluster.ADMIN_PASSWORD);
+        return connect(cluster.port(0), SessionCluster.ADMIN_PASSWORD);
     }
 
     private List<String> askPrimaries(String command) throws IOException {

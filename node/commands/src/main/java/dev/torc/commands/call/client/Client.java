@@ -51,6 +51,7 @@ public final class Client {
     private boolean confirmsDeletes;
     private boolean acceptsDeferredReplies;
     private boolean forOneShard;
+    private boolean isLentByProxy;
     private boolean snapshotOnly;
     private volatile boolean replica;
     private boolean closeAfterReply;
@@ -117,6 +118,15 @@ public final class Client {
 
     public void forOneShard(boolean to) {
         forOneShard = to;
+    }
+
+    /** Whether a proxy lends this connection to one client at a time. */
+    public boolean isLentByProxy() {
+        return isLentByProxy;
+    }
+
+    public void lentByProxy() {
+        isLentByProxy = true;
     }
 
     /** Returns all memory of the client: {@code tot-mem} in CLIENT LIST. {@code maxmemory-clients} limits the sum. */

@@ -13,10 +13,9 @@ public final class ProxyConnections {
     /** The reply to a proxy's CLIENT CAPA that makes the promise. */
     public static final String LOCAL_READS = "OK local-reads";
 
-    /** The word for CLIENT CAPA on a proxy's connections that announce no kind of reads. */
+    /** The word for CLIENT CAPA on a connection that a proxy lends to one client at a time. */
     public static final String CAPABILITY = "proxy";
 
-    private static final StateKey<Client, Boolean> ANNOUNCED = new StateKey<>(_ -> true);
     private static final StateKey<Client, Boolean> PROMISED = new StateKey<>(_ -> false);
 
     private ProxyConnections() {}
@@ -33,14 +32,9 @@ public final class ProxyConnections {
         return client.hosted() != null || client.states().find(PROMISED) != null;
     }
 
-    /** Notes that a connection has announced {@link #CAPABILITY}. */
-    public static void announce(Client client) {
-        client.states().set(ANNOUNCED, true);
-    }
-
     /** Whether a connection's requests come from clients that take the cluster for one server. */
     public static boolean hidesShards(Client client) {
-        return includes(client) || client.states().find(ANNOUNCED) != null;
+        return includes(client) || client.isLentByProxy();
     }
 
     static boolean needsLease(Client client) {

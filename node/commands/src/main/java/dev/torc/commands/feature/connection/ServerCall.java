@@ -69,7 +69,7 @@ record ServerCall(Call call) implements ConnectionCall {
 
     @Override
     public void noteProxy() {
-        ProxyConnections.announce(call.client());
+        call.client().lentByProxy();
     }
 
     @Override

@@ -29,7 +29,7 @@ final class FunctionCommands {
         String name = Library.nameIn(source);
         String exists = "ERR Library '" + name + "' already exists";
         boolean isTaken = !replaces && LoadedLibraries.of(call).library(name) != null;
-        if (isTaken && (!ClusterChange.isNeeded(call.server()) || !call.showsCluster())) {
+        if (isTaken && !mayBeRepeated(call)) {
             throw new CommandException(exists); // Redis says so before it looks at the code
         }
         Library library = ScriptMachine.of(call).load(source);
@@ -46,7 +46,15 @@ final class FunctionCommands {
     private static void change(Call call, LibraryDraft.Edit edit) {
         Libraries libraries = Libraries.of(call.server());
         libraries.store.change(
-                call, libraries.edit(edit, call.showsCluster() && ClusterChange.isNeeded(call.server())));
+                call, libraries.edit(edit, mayBeRepeated(call)));
+    }
+
+    /**
+     * Whether the client may send the same change to each primary, as cluster clients and shared connections of proxies
+     * do. On a connection that it lends, a proxy sends the change to one.
+     */
+    private static boolean mayBeRepeated(Call call) {
+        return call.showsCluster() && !call.client().isLentByProxy() && ClusterChange.isNeeded(call.server());
     }
 
     static void delete(Call call) {
