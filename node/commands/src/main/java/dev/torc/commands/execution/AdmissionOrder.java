@@ -56,6 +56,7 @@ final class AdmissionOrder {
                 // Does it belong on this node?
                 .add(HostedSessions.of(server).role(), COMMAND, BROADCAST)
                 .add(CombinationChecks.inScripts(call), SCRIPT)
+                .add(script.reach(), SCRIPT)
                 .add(SlotCheck.of(call), COMMAND, BROADCAST, QUEUED, SCRIPT, RETRY, TIMEOUT)
                 .add(ClientChecks::redirect, COMMAND, QUEUED)
                 .add(new CrossShardCheck(server), COMMAND)

@@ -135,7 +135,7 @@ public final class SessionCluster implements AutoCloseable {
                 new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, answerMs, SECRET, false, PeerLinks.NONE);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
         ClientSettings clients = new ClientSettings(
-                tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true, 0);
+                tenants, 1_000, 0, 3 * TIMEOUT_MS, 0, 0, false, 0, RedisVersion.TEXT, links, true, 0);
         proxies.add(new ProxyServer(
                 "test",
                 new ProxySettings(
@@ -217,6 +217,13 @@ public final class SessionCluster implements AutoCloseable {
         return machine(true);
     }
 
+    public List<Integer> portsOfPrimaries() {
+        return machines.stream()
+                .filter(SessionCluster::leads)
+                .map(machine -> machine.network.port())
+                .toList();
+    }
+
     Machine replica() {
         return machine(false);
     }
@@ -272,7 +279,7 @@ public final class SessionCluster implements AutoCloseable {
     }
 
     /** Returns when a second shard has its slots. Both shards then have this many replicas. */
-    void addShard(int replicas) throws IOException {
+    public void addShard(int replicas) throws IOException {
         for (int i = 0; i <= replicas; i++) {
             startNode();
         }

@@ -13,6 +13,9 @@ public final class ProxyConnections {
     /** The reply to a proxy's CLIENT CAPA that makes the promise. */
     public static final String LOCAL_READS = "OK local-reads";
 
+    /** The word for CLIENT CAPA on a connection that a proxy lends to one client at a time. */
+    public static final String CAPABILITY = "proxy";
+
     private static final StateKey<Client, Boolean> PROMISED = new StateKey<>(_ -> false);
 
     private ProxyConnections() {}
@@ -27,6 +30,11 @@ public final class ProxyConnections {
     /** Whether a client is a proxy's connection, or a session that a proxy has opened. */
     public static boolean includes(Client client) {
         return client.hosted() != null || client.states().find(PROMISED) != null;
+    }
+
+    /** Whether a connection's requests come from clients that take the cluster for one server. */
+    public static boolean hidesShards(Client client) {
+        return includes(client) || client.isLentByProxy();
     }
 
     static boolean needsLease(Client client) {

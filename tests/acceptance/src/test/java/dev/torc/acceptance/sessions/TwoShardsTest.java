@@ -1,0 +1,245 @@
+package dev.torc.acceptance.sessions;
+
+import static dev.torc.acceptance.sessions.SessionsTest.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.Large;
+import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first test adds a second shard. No command may then answer for only one of them. */
+@Large
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class TwoShardsTest {
+    private static final String ONE_SHARD = "-ERR a script runs on one shard";
+
+    private static SessionCluster cluster;
+    private static List<String> privilegesWithOneShard = List.of();
+
+    private final List<RespConnection> connections = new ArrayList<>();
+    private RespConnection application;
+
+    @BeforeAll
+    static void start(@TempDir Path home) throws IOException {
+        cluster = new SessionCluster(home, "cluster-whole-databases 4");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void connect() throws IOException {
+        application = connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD);
+        application.expect("FLUSHALL");
+    }
+
+    @AfterEach
+    void disconnect() {
+        connections.forEach(RespConnection::close);
+    }
+
+    private RespConnection connect(int port, String password) throws IOException {
+        RespConnection connection = new RespConnection(SessionCluster.HOST, port, 60_000);
+        connections.add(connection);
+        connection.expect("AUTH", password);
+        return connection;
+    }
+
+    private String eval(String source) {
+        return application.call("EVAL", source, "1", "k").wire();
+    }
+
+    @Test
+    @Order(1)
+    void oneShardServesEverythingAndScansSurviveItsGrowth() throws IOException {
+        assertThat(eval("redis.call('set', KEYS[1], 1, 'TAGS', 1, 't') return redis.call('dbsize')"))
+                .isEqualTo(":1\r\n");
+        assertThat(eval("redis.call('invalidate', 'tag', 't') return redis.call('exists', KEYS[1])"))
+                .isEqualTo(":0\r\n");
+
+        privilegesWithOneShard = privileges();
+
+        List<String> names = IntStream.range(0, 600).mapToObj(i -> "n" + i).toList();
+        List<Scan> scans = IntStream.range(0, 8).mapToObj(i -> new Scan("set" + i)).toList();
+        for (Scan scan : scans) {
+            say(application, "SADD " + scan.key + " " + String.join(" ", names));
+            scan.step();
+        }
+        cluster.failOver();
+        scans.forEach(Scan::step);
+        cluster.addShard(0);
+        for (Scan scan : scans) {
+            while (!scan.cursor.equals("0")) {
+                scan.step();
+            }
+            assertThat(scan.seen).hasSameElementsAs(names);
+        }
+    }
+
+    private final class Scan {
+        final String key;
+        final Set<String> seen = new HashSet<>();
+        String cursor = "0";
+
+        Scan(String key) {
+            this.key = key;
+        }
+
+        void step() {
+            List<RespReply> page =
+                    application.expect("SSCAN", key, cursor, "COUNT", "200").items();
+            cursor = page.getFirst().text();
+            page.getLast().items().forEach(name -> seen.add(name.text()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"'keys', '*'", "'scan', 0", "'dbsize'", "'randomkey'", "'flushdb'", "'flushall'", "'invalidate', 'all'"})
+    void aScriptThatNeedsOtherShardsHasNoEffect(String words) {
+        say(application, "SET k before");
+        assertThat(eval("redis.call('set', KEYS[1], 'after') return redis.call(" + words + ")"))
+                .startsWith(ONE_SHARD);
+        assertThat(eval("return redis.call(unpack({" + words + "}))")).startsWith(ONE_SHARD);
+        assertThat(say(application, "GET k")).isEqualTo("$6 before");
+    }
+
+    @Test
+    void functionsAndWatchedTransactionsAreCheckedToo() {
+        application.expect("FUNCTION", "LOAD", """
+                #!lua name=counting
+                redis.register_function('count', function(keys)
+                  redis.call('set', keys[1], 1) return redis.call('dbsize')
+                end)""");
+        assertThat(say(application, "FCALL count 1 k; EXISTS k"))
+                .startsWith(ONE_SHARD)
+                .endsWith(":0");
+        assertThat(say(application, "WATCH k; MULTI; FCALL count 1 k; EXEC")).contains(ONE_SHARD);
+    }
+
+    @Test
+    void aBranchThatIsNotTakenStopsNoScript() {
+        assertThat(eval("redis.call('set', KEYS[1], 1) if ARGV[1] then redis.call('flushdb') end return 1"))
+                .isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void aPinnedDatabaseIsWhole() {
+        say(application, "SELECT 16; MSET a 1 b 2 c 3");
+        assertThat(eval("redis.call('set', KEYS[1], 1) return redis.call('dbsize')"))
+                .isEqualTo(":4\r\n");
+        assertThat(eval("redis.call('invalidate', 'match', 'a*') return redis.call('exists', 'a')"))
+                .isEqualTo(":0\r\n");
+        assertThat(eval("return redis.call('flushall')")).startsWith(ONE_SHARD);
+        assertThat(eval("return redis.call('invalidate', 'tag', 't')")).startsWith(ONE_SHARD);
+    }
+
+    private RespConnection administrator() throws IOException {
+        return connect(cluster.port(0), SessionCluster.ADMIN_PASSWORD);
+    }
+
+    private List<String> askPrimaries(String command) throws IOException {
+        List<String> replies = new ArrayList<>();
+        for (int port : cluster.portsOfPrimaries()) {
+            replies.add(say(connect(port, SessionCluster.ADMIN_PASSWORD), command));
+        }
+        return replies;
+    }
+
+    /** Returns which settings the applications' password can read, and how its other requests end. */
+    private List<String> privileges() {
+        Stream<String> settings = application.expect("CONFIG", "GET", "*").entries().stream()
+                .map(setting -> setting.getFirst().text());
+        Stream<String> replies = Stream.of("""
+                CONFIG GET requirepass; CONFIG SET hz 11; CONFIG SET notify-keyspace-events K hz 11; CONFIG RESETSTAT
+                CONFIG REWRITE; ACL LIST; ACL SETUSER x on; ACL LOG; ACL WHOAMI; BGSAVE; SAVE; LASTSAVE; HOTKEYS GET
+                HOTKEYS START METRICS 1 CPU; LATENCY LATEST; LATENCY RESET; LATENCY DOCTOR; LATENCY HISTOGRAM get
+                MEMORY STATS; MEMORY DOCTOR; MEMORY PURGE; MEMORY USAGE k; TORC CONFIG GET; SHIELD LIST; SLOWLOG LEN
+                MODULE LIST""".split("; |\n"))
+                .map(command -> command + ": " + say(application, command).replaceAll("^([^-]).*|(?s)\\n.*", "$1"));
+        return Stream.concat(settings, replies).toList();
+    }
+
+    @Test
+    void theApplicationsPasswordKeepsItsPrivilegesAndGainsNone() {
+        assertThat(privileges()).isEqualTo(privilegesWithOneShard).doesNotContain("requirepass");
+        assertThat(say(application, "MULTI; ACL LIST; CONFIG GET requirepass; EXEC"))
+                .contains("-NOPERM", "-EXECABORT")
+                .doesNotContain(SessionCluster.ADMIN_PASSWORD);
+    }
+
+    @Test
+    void theAdminPasswordChangesAllShards() throws IOException {
+        RespConnection admin = administrator();
+        assertThat(say(admin, "CONFIG SET slowlog-max-len 77; ACL SETUSER shop on >secret +get ~a*"))
+                .isEqualTo("+OK +OK");
+        assertThat(askPrimaries("CONFIG GET slowlog-max-len")).hasSize(2).allMatch(reply -> reply.endsWith(" 77"));
+        assertThat(say(admin, "CONFIG GET requirepass; CONFIG REWRITE"))
+                .endsWith(SessionCluster.ADMIN_PASSWORD + " +OK");
+        assertThat(say(application, "SLOWLOG GET 128")).contains("(redacted)").doesNotContain("secret");
+
+        RespConnection shop = connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD);
+        say(shop, "AUTH shop secret");
+        assertThat(say(shop, "BGSAVE")).startsWith("-NOPERM");
+        IntStream.range(0, 20).forEach(i -> say(shop, "GET k" + i));
+        assertThat(admin.expect("ACL", "LOG", "100").items()).hasSize(20);
+        assertThat(admin.expect("ACL", "LOG").items()).hasSize(10);
+        assertThat(say(admin, "ACL LOG RESET; ACL LOG; ACL DELUSER shop")).isEqualTo("+OK *0 :1");
+
+        assertThat(say(admin, "BGSAVE SCHEDULE")).startsWith("+Background saving");
+        SessionCluster.await()
+                .untilAsserted(() ->
+                        assertThat(askPrimaries("INFO persistence")).noneMatch(info -> info.contains("rdb_saves:0")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "3"})
+    void statisticsCoverAllShards(String protocol) throws IOException {
+        RespConnection admin = administrator();
+        admin.expect("HELLO", protocol);
+        assertThat(say(admin, "CONFIG RESETSTAT; HOTKEYS START METRICS 1 NET COUNT 64"))
+                .isEqualTo("+OK +OK");
+        IntStream.range(0, 20).forEach(i -> say(application, "SET k" + i + " " + "x".repeat(100 * i + 1)));
+        assertThat(say(admin, "HOTKEYS STOP")).isEqualTo("+OK");
+
+        assertThat(say(admin, "HOTKEYS GET"))
+                .contains("selected-slots *1 *2 :0 :16383")
+                .containsPattern("by-net-bytes .40 .3 k19 :\\d+ .3 k18 :\\d+ .3 k17 ");
+        assertThat(say(admin, "MEMORY STATS")).contains("keys.count :20 ");
+        assertThat(say(admin, "LATENCY HISTOGRAM set")).contains("calls :20 ").endsWith(":20");
+        assertThat(admin.expect("MEMORY", "DOCTOR").text().split("# 127.0.0.1:", -1)).hasSize(3);
+        assertThat(say(admin, "HOTKEYS RESET; HOTKEYS GET")).isEqualTo(protocol.equals("2") ? "+OK $-1" : "+OK _");
+    }
+
+    @Test
+    void aClusterClientSeesOneNodesKeys() throws IOException {
+        IntStream.range(0, 40).forEach(i -> say(application, "SET k" + i + " 1"));
+        long sum = 0;
+        for (int port : cluster.portsOfPrimaries()) {
+            RespReply size = connect(port, SessionCluster.ADMIN_PASSWORD).expect("EVAL", "return redis.call('dbsize')", "0");
+            sum += Long.parseLong(size.text());
+        }
+        assertThat(sum).isEqualTo(40);
+    }
+}
