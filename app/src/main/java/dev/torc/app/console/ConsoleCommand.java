@@ -6,6 +6,7 @@ import dev.torc.app.process.Signals;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
 import dev.torc.console.users.Trusted;
+import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
@@ -94,15 +95,17 @@ public final class ConsoleCommand extends TerminalCommand {
         names.add(bind.toLowerCase(Locale.ROOT));
         // With --host there may be a reverse proxy on this machine, and it need not send any header that shows it.
         Trusted who = trustsNetwork ? Trusted.NETWORK : hosts.isEmpty() ? Trusted.THIS_MACHINE : Trusted.NOBODY;
+        Cluster cluster = nodes.cluster();
         Console console = new Console(new Console.Options(
-                nodes.cluster(),
+                cluster,
                 names,
                 isReadOnly,
                 () -> who,
                 environment,
                 (settings, access) -> ConsoleControl.open(settings, access, machine),
                 backups,
-                List.of(nodes.loginArguments())));
+                List.of(nodes.loginArguments()),
+                () -> nodes.reread(cluster.access())));
         console.watchFromNow();
         return console;
     }

@@ -69,6 +69,7 @@ public final class Console implements HttpHandler, AutoCloseable {
      * @param managers connects to a cluster's managers
      * @param backups where new backups get a folder: a folder of this machine, or s3://BUCKET/FOLDER
      * @param login the login options for printed commands. They name files, and hold no secret
+     * @param ownLogin reads the console's login again after the servers have refused it
      */
     public record Options(
             Cluster cluster,
@@ -78,7 +79,8 @@ public final class Console implements HttpHandler, AutoCloseable {
             String environment,
             ClusterControl.Opener managers,
             String backups,
-            List<String> login) {
+            List<String> login,
+            Logins.Source ownLogin) {
         /** For a console that was started without login options. */
         public Options(
                 Cluster cluster,
@@ -88,7 +90,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                 String environment,
                 ClusterControl.Opener managers,
                 String backups) {
-            this(cluster, names, isReadOnly, trusted, environment, managers, backups, List.of());
+            this(cluster, names, isReadOnly, trusted, environment, managers, backups, List.of(), cluster::access);
         }
     }
 
@@ -106,7 +108,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     public Console(Options options) {
         this.options = options;
         this.guard = new Guard(options.names);
-        this.logins = new Logins(options.cluster, options.isReadOnly, options.trusted);
+        this.logins = new Logins(options.cluster, options.ownLogin, options.isReadOnly, options.trusted);
         this.watcher = new Watcher(options.cluster.nodes(), logins);
         ShellApi shell = new ShellApi(watcher);
         this.managers = new Managers(watcher, options.managers);

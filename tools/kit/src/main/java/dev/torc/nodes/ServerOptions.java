@@ -2,6 +2,7 @@ package dev.torc.nodes;
 
 import dev.torc.terminal.Terminal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -209,6 +210,24 @@ public final class ServerOptions {
                         user != null ? user : address.user(),
                         named == null)
                 .asMemberBy("torc", value(prefix + CLUSTER_PASSWORD));
+    }
+
+    /**
+     * Returns a result of {@link #access} with the passwords that its files have now, for a command that outlives a
+     * rotation. A password from anywhere else stays, because a pipe can be read only once.
+     */
+    public NodeAccess reread(NodeAccess first) throws IOException {
+        String password = regularFile("password-file") instanceof Path file ? NodeAccess.firstLine(file) : first.password();
+        NodeAccess now = new NodeAccess(
+                password, first.tls(), first.user(), first.isPasswordOptional(), first.secret(), first.peers());
+        return regularFile(CLUSTER_PASSWORD) instanceof Path file
+                ? now.asMemberOf("torc", NodeAccess.firstLine(file)).with(first.peers())
+                : now;
+    }
+
+    private @Nullable Path regularFile(String option) {
+        Path file = value(prefix + option);
+        return file != null && Files.isRegularFile(file) ? file : null;
     }
 
     /** Returns the TLS of {@link #access}, or null for none. It serves a command whose sockets do not block. */

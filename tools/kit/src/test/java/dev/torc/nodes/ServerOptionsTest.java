@@ -72,4 +72,28 @@ class ServerOptionsTest {
         assertThat(CommandRunner.run(new TwoSides(), "--help").out())
                 .contains("--from=ADDRESS", "--from-user", "--to-password-file", "--to-tls-keys");
     }
+
+    @Test
+    void rotatedPasswordsAreReadAgain(@TempDir Path directory) throws IOException {
+        Path password = Files.writeString(directory.resolve("password"), "old");
+        Path cluster = Files.writeString(directory.resolve("cluster"), "old cluster");
+        TwoSides command = new TwoSides();
+        CommandRunner.run(
+                command,
+                "--from=redis://:typed@one:1",
+                "--to-password-file=" + password,
+                "--to-cluster-password-file=" + cluster);
+        NodeAccess first = command.to.cluster().access();
+        assertThat(command.to.reread(first)).isEqualTo(first);
+
+        Files.writeString(password, "new");
+        Files.writeString(cluster, "new cluster");
+        NodeAccess now = command.to.reread(first);
+        assertThat(now.password()).isEqualTo("new");
+        assertThat(now.secret())
+                .isNotEqualTo(first.secret())
+                .isEqualTo(command.to.cluster().access().secret());
+        assertThat(command.from.reread(command.from.cluster().access()).password())
+                .isEqualTo("typed");
+    }
 }

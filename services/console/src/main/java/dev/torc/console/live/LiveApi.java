@@ -5,6 +5,7 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.users.Right;
 import dev.torc.console.users.User;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -49,12 +50,20 @@ public final class LiveApi {
                 view, known, node -> user.mayAt(node, Right.HOT_KEYS), node -> user.mayAt(node, Right.LARGEST_KEYS));
         Map<String, Object> data = json.toMap(since);
         String caveat = view.members().caveat();
-        data.put(
-                "advice",
+        List<Map<String, String>> advice = new ArrayList<>(
                 caveat.isEmpty()
                         ? known.advice(known.showsConfiguration() && user.may(Right.OPERATE))
-                        : List.of(Map.of("level", "warning", "text", caveat)));
+                        : List.of(warning(caveat)));
+        if (!view.refusal().isEmpty()) {
+            advice.addFirst(warning("The nodes and their roles may be outdated, because the servers refuse the"
+                    + " console's own connection: " + view.refusal()));
+        }
+        data.put("advice", advice);
         exchange.reply(200, data);
+    }
+
+    private static Map<String, String> warning(String text) {
+        return Map.of("level", "warning", "text", text);
     }
 
     /** Returns what the managers know, and names the shards by it. It does not apply to a view of a single server. */

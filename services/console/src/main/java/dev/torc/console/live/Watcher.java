@@ -65,6 +65,7 @@ public final class Watcher implements AutoCloseable {
     private boolean isBehindProxy;
     private volatile int rounds;
     private String problem = "";
+    private String refusal = "";
     private volatile long lookedNanos = System.nanoTime() - PAGE_CLOSED_NS;
 
     /** @param seeds nodes to ask for the others */
@@ -78,9 +79,10 @@ public final class Watcher implements AutoCloseable {
      *
      * @param tracks the shards, in the order of {@code members}
      * @param proxies the addresses that the console was given, if they are proxies in front of the members
+     * @param refusal the error with which the nodes refuse to name the members, which are then outdated; or empty
      */
     record View(
-            Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline, List<Node> proxies) {
+            Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline, List<Node> proxies, String refusal) {
         /** Nodes that are asked together. */
         private static final int AT_A_TIME = 32;
 
@@ -131,7 +133,7 @@ public final class Watcher implements AutoCloseable {
             throw new Problem(Problem.BAD_GATEWAY, problem.isEmpty() ? "the nodes have not answered yet" : problem);
         }
         List<Node> proxies = isBehindProxy && members.isCluster() ? seeds : List.of();
-        return new View(members, Map.copyOf(watches), tracks, timeline, proxies);
+        return new View(members, Map.copyOf(watches), tracks, timeline, proxies, refusal);
     }
 
     private boolean isOutdated() {
@@ -198,11 +200,12 @@ public final class Watcher implements AutoCloseable {
             return;
         }
         Members now;
+        String refused = "";
         try {
             now = askAny(access, (node, client) -> Members.ask(access, node, client));
         } catch (IOException e) {
-            if (e instanceof RefusedException
-                    && LOGIN.matcher(String.valueOf(e.getMessage())).find()) {
+            refused = e instanceof RefusedException reply ? reply.error() : "";
+            if (LOGIN.matcher(refused).find()) {
                 logins.watchingFailed();
             }
             fail(String.valueOf(e.getMessage()));
@@ -251,6 +254,7 @@ public final class Watcher implements AutoCloseable {
                 tracks = timeline.add(System.currentTimeMillis(), members, samples);
             }
             problem = "";
+            refusal = refused;
             notifyAll();
         }
     }
@@ -277,7 +281,7 @@ public final class Watcher implements AutoCloseable {
             try (NodeClient client = access.connect(node, 2_000)) {
                 return question.ask(node, client);
             } catch (IOException e) {
-                problem = e;
+                problem = problem instanceof RefusedException ? problem : e; // a reply says more than silence
             }
         }
         throw problem;

@@ -41,8 +41,14 @@ public final class Logins implements AutoCloseable {
     private static final List<Right> FOR_WATCHING =
             List.of(Right.MEMBERS, Right.LATENCY, Right.HOT_KEYS, Right.LARGEST_KEYS, Right.OPERATE);
 
+    /** Supplies the console's own login, whose password may be rotated while the console runs. */
+    public interface Source {
+        NodeAccess read() throws IOException;
+    }
+
     private final ServerAddress seeds;
     private final NodeAccess own;
+    private final Source source;
     private final boolean isReadOnly;
     private final Supplier<Trusted> trusted;
     private final Tokens tokens = new Tokens();
@@ -63,10 +69,11 @@ public final class Logins implements AutoCloseable {
      * @param cluster with the console's own login; without a password it watches the nodes as the user who may see most
      * @param isReadOnly whether nobody may change anything
      */
-    public Logins(Cluster cluster, boolean isReadOnly, Supplier<Trusted> trusted) {
+    public Logins(Cluster cluster, Source source, boolean isReadOnly, Supplier<Trusted> trusted) {
         this.trusted = trusted;
         this.seeds = cluster.address();
         this.own = cluster.access();
+        this.source = source;
         this.isReadOnly = isReadOnly;
         this.watching = own.password() == null ? null : own;
         // Without the name, a visitor would get the rights of a user that the console's certificate names.
@@ -95,7 +102,18 @@ public final class Logins implements AutoCloseable {
                         e.error()
                                 + " (expected: +cluster|slots for this user, or a console with a login of its own, see --user)");
             }
+            return slotsAsConsole(console, node);
+        }
+    }
+
+    /** Keeps a refusal of the console's login from passing for one of the user's, which would end the session. */
+    private static SlotMap slotsAsConsole(NodeAccess console, Node node) throws IOException {
+        try {
             return Cluster.ask(console, node);
+        } catch (RefusedException e) {
+            throw e.isWrongLogin()
+                    ? new Problem(Problem.BAD_GATEWAY, "the servers refuse the console's own login: " + e.error())
+                    : e;
         }
     }
 
@@ -250,9 +268,16 @@ public final class Logins implements AutoCloseable {
         }
     }
 
-    /** Called when the nodes no longer accept the login that watches them. The next user's takes its place. */
+    /**
+     * Called when the nodes no longer accept the login that watches them. The console reads its own login again, or
+     * takes the next user's if it has none.
+     */
     public void watchingFailed() {
-        watching = own.password() == null ? null : own;
+        try {
+            watching = own.password() == null ? null : source.read();
+        } catch (IOException e) {
+            LOG.warn("The console cannot read its password again: {}", e.getMessage());
+        }
     }
 
     /** Names some nodes of the seeds' cluster. They check logins while the seeds are away. */

@@ -59,7 +59,7 @@ class ManagersTest {
                     ? "*4\r\n+cluster-managers\r\n+any:1\r\n+cluster-password\r\n+" + password + "\r\n"
                     : "+OK\r\n");
             Cluster cluster = Cluster.at("redis://:secret@127.0.0.1:" + node.port());
-            try (Logins logins = new Logins(cluster, false, () -> Trusted.THIS_MACHINE);
+            try (Logins logins = new Logins(cluster, cluster::access, false, () -> Trusted.THIS_MACHINE);
                     Watcher watcher = new Watcher(cluster.nodes(), logins);
                     Managers managers = new Managers(watcher, (settings, _) -> {
                         calls.add("opened with " + settings.get("cluster-password"));
@@ -84,7 +84,7 @@ class ManagersTest {
         try (FakeServer node = new FakeServer()) {
             node.answer(words -> words.contains("CONFIG") ? "*2\r\n+cluster-managers\r\n+any:1\r\n" : "+OK\r\n");
             Cluster cluster = Cluster.at("redis://:secret@127.0.0.1:" + node.port());
-            try (Logins logins = new Logins(cluster, false, () -> Trusted.THIS_MACHINE);
+            try (Logins logins = new Logins(cluster, cluster::access, false, () -> Trusted.THIS_MACHINE);
                     Watcher watcher = new Watcher(cluster.nodes(), logins);
                     Managers managers = new Managers(watcher, (_, _) -> new Control())) {
                 meanwhile = managers::rest;
