@@ -29,6 +29,8 @@ spec:
             - console
             - --server
             - {{ include "torc.name" . }}-nodes:6379
+            - --password-file
+            - /etc/torc/secret/admin-password
             - --bind
             - 0.0.0.0
             - --port

@@ -39,6 +39,21 @@ public final class Managers implements AutoCloseable {
     /** The settings that say how to reach the managers. A recovery or a rotation changes them. */
     private static final List<String> ACCESS = List.of("cluster-managers", "cluster-password");
 
+    private static final ManagerView WITHOUT_PASSWORD = new ManagerView(
+            Map.of(),
+            Map.of(),
+            List.of(new ManagerView.Notice(
+                    "warning", "The cluster's state is unknown, because " + HiddenPasswordException.TEXT + ".", false)));
+
+    /** Thrown instead of connecting without a password, whose refusal would look like managers that are down. */
+    private static final class HiddenPasswordException extends IOException {
+        static final String TEXT = "the console's login may not read the cluster password. Use the admin password";
+
+        HiddenPasswordException() {
+            super(TEXT);
+        }
+    }
+
     private final Watcher watcher;
     private final ClusterControl.Opener opener;
     private final AtomicInteger acting = new AtomicInteger();
@@ -91,7 +106,7 @@ public final class Managers implements AutoCloseable {
             nextNanos = System.nanoTime() + KEPT_NS;
         } catch (IOException | RuntimeException e) {
             LOG.debug("the managers are not asked for now", e);
-            known = ManagerView.NONE;
+            known = e instanceof HiddenPasswordException ? WITHOUT_PASSWORD : ManagerView.NONE;
             nextNanos = System.nanoTime() + PAUSE_NS;
         } finally {
             knownNanos = System.nanoTime();
@@ -153,6 +168,9 @@ public final class Managers implements AutoCloseable {
             Map<String, String> settings = settings();
             if (settings.getOrDefault("cluster-managers", "").isEmpty()) {
                 throw Problem.badRequest("these nodes have no managers of Torc");
+            }
+            if (!settings.containsKey("cluster-password")) { // a cluster without a password has an empty one
+                throw new HiddenPasswordException();
             }
             control = opener.open(settings, access);
             openedWith = settings;

@@ -82,7 +82,7 @@ class ManagersTest {
     @Test
     void theConnectionOutlastsAnActionWhileNoPageIsOpen() throws IOException {
         try (FakeServer node = new FakeServer()) {
-            node.answer(words -> words.contains("CONFIG") ? "*2\r\n+cluster-managers\r\n+any:1\r\n" : "+OK\r\n");
+            node.answer(words -> words.contains("CONFIG") ? "*4\r\n+cluster-managers\r\n+any:1\r\n+cluster-password\r\n+\r\n" : "+OK\r\n");
             Cluster cluster = Cluster.at("redis://:secret@127.0.0.1:" + node.port());
             try (Logins logins = new Logins(cluster, cluster::access, false, () -> Trusted.THIS_MACHINE);
                     Watcher watcher = new Watcher(cluster.nodes(), logins);
@@ -91,6 +91,27 @@ class ManagersTest {
                 managers.act(new Action(Action.Kind.REBALANCE_BY_LOAD, "", ""), false);
                 managers.rest();
                 assertThat(calls).containsExactly("done", "closed");
+            }
+        }
+    }
+
+    @Test
+    void aLoginThatMayNotReadTheClusterPasswordDoesNotTryTheManagers() throws IOException {
+        try (FakeServer node = new FakeServer()) {
+            node.answer(words -> words.contains("CONFIG") ? "*2\r\n+cluster-managers\r\n+any:1\r\n" : "+OK\r\n");
+            Cluster cluster = Cluster.at("redis://:secret@127.0.0.1:" + node.port());
+            try (Logins logins = new Logins(cluster, cluster::access, false, () -> Trusted.THIS_MACHINE);
+                    Watcher watcher = new Watcher(cluster.nodes(), logins);
+                    Managers managers = new Managers(watcher, (_, _) -> {
+                        calls.add("opened");
+                        return new Control();
+                    })) {
+                await().atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() -> assertThat(managers.knowledge().notices())
+                                .singleElement()
+                                .asString()
+                                .contains("warning", "Use the admin password"));
+                assertThat(calls).isEmpty();
             }
         }
     }
