@@ -419,6 +419,25 @@ class ConsolePageTest {
         }
     }
 
+    @Test
+    void deletingByPatternIsOfferedOnlyToUsersWhoMay() throws Exception {
+        ask("offer:1", "SET", "offer:1", "x");
+        ask("any", "ACL", "SETUSER", "tenant", "on", ">secret", "~offer:*", "+@all", "-@dangerous");
+        ask("any", "ACL", "SETUSER", "owner", "on", ">secret", "~offer:*", "+@all");
+        for (String user : List.of("tenant", "owner")) {
+            Consoles.open(browser, Consoles.url(console) + "icon.svg", "", "svg");
+            assertThat(status("v1/session", "{\"user\": \"" + user + "\", \"password\": \"secret\"}"))
+                    .isEqualTo(200L);
+            Consoles.open(browser, Consoles.url(console), "keys", ".search input");
+            browser.type(".search input", "offer:*");
+            browser.press("Find");
+            browser.awaitText(".found", "1 key matches offer:*");
+            assertThat(browser.texts(".found").contains("Delete them all"))
+                    .as(user)
+                    .isEqualTo(user.equals("owner"));
+        }
+    }
+
     private static ProxyServer proxy(int port) throws IOException {
         List<NodeAddress> seeds =
                 List.of(NodeAddress.of("127.0.0.1", primaryOf("any").port()));

@@ -237,4 +237,15 @@ class TrueFiguresTest {
             }
         }
     }
+
+    @Test
+    void aTagsPreviewSkipsOtherUsersKeys() throws Exception {
+        console.setUser("shop", "~shop:* +@all -@dangerous");
+        console.ask("SET", "other:1", "v");
+        console.ask("SET", "shop:1", "v", "TAGS", "1", "shop:t");
+        String request = "{\"tags\": [\"shop:t\"], \"preview\": true}";
+        assertThat(map(console.as(basic("shop", "secret"), "POST", "/v1/invalidate", request))
+                        .toString())
+                .contains("keys=1, exact=false, databases=[0], examples=[shop:1]");
+    }
 }

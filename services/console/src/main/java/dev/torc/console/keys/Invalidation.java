@@ -6,6 +6,7 @@ import static dev.torc.nodes.NodeClient.words;
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Problem;
 import dev.torc.console.users.Commands;
+import dev.torc.console.users.RightsProbe;
 import dev.torc.nodes.KeyScan;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
@@ -87,10 +88,10 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
             long end = System.nanoTime() + Math.max(0, deadline - System.nanoTime()) / (databases.size() - i);
             KeyScan walk = new KeyScan(List.of(database.node()), pattern, there::runAt);
             long seen = 0;
-            long here = 0;
+            Count here = new Count();
             try {
                 do {
-                    here += countNext(there, walk, examples);
+                    countNext(there, walk, here, examples);
                     seen += PIECE;
                 } while (!walk.isDone() && System.nanoTime() < end);
             } catch (Problem e) {
@@ -98,12 +99,12 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
                     throw e;
                 }
             }
-            if (here > 0) {
+            if (here.keys > 0) {
                 affected.add(database.number());
             }
             boolean isComplete = walk.isDone();
-            isExact &= isComplete;
-            estimated += isComplete ? here : Math.max(here, (double) here * database.keys() / Math.max(1, seen));
+            isExact &= isComplete && !here.hasDeniedKeys;
+            estimated += isComplete ? here.keys : Math.max(here.keys, (double) here.keys * database.keys() / Math.max(1, seen));
         }
         Map<String, Object> preview = new LinkedHashMap<>();
         preview.put("keys", Math.round(estimated));
@@ -113,19 +114,26 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
         return preview;
     }
 
-    /** Returns the number of affected keys in a scan's next page, and fills up the examples with them. */
-    private int countNext(Commands there, KeyScan walk, List<Object> examples) throws IOException {
+    private static final class Count {
+        long keys;
+
+        /** SCAN also lists other users' keys, whose tags the user may not read. */
+        boolean hasDeniedKeys;
+    }
+
+    /** Counts the affected keys in a scan's next page, and fills up the examples with them. */
+    private void countNext(Commands there, KeyScan walk, Count count, List<Object> examples) throws IOException {
         long held = there.allowance().held();
         int shown = examples.size();
-        List<byte[]> matching = withTags(there, walk.node(), walk.next(PIECE));
+        List<byte[]> matching = withTags(there, walk.node(), walk.next(PIECE), count);
         matching.stream().limit(EXAMPLES - shown).map(Bytes::toJson).forEach(examples::add);
         if (examples.size() == shown) { // nothing of this page is kept
             there.allowance().giveBack(there.allowance().held() - held);
         }
-        return matching.size();
+        count.keys += matching.size();
     }
 
-    private List<byte[]> withTags(Commands there, Node node, List<byte[]> keys) throws IOException {
+    private List<byte[]> withTags(Commands there, Node node, List<byte[]> keys, Count count) throws IOException {
         if (tags.isEmpty() || keys.isEmpty()) {
             return keys;
         }
@@ -138,7 +146,9 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
         List<RespValue> answers = there.at(node, questions);
         List<byte[]> tagged = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
-            if (checked(answers.get(i)).integer() > 0) {
+            if (RightsProbe.isAboutKey(answers.get(i))) {
+                count.hasDeniedKeys = true;
+            } else if (checked(answers.get(i)).integer() > 0) {
                 tagged.add(keys.get(i));
             }
         }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,13 @@ public final class RightsProbe {
     private static final byte[] ANY_KEY = "torc-console".getBytes(StandardCharsets.US_ASCII);
     private static final String KEY = "key";
     private static final String UNLINK = "UNLINK key";
+    private static final String RESTORE = "RESTORE key 0 x";
+    private static final String INVALIDATE_TAG = "INVALIDATE TAG key";
+    private static final String INVALIDATE_MATCH = "INVALIDATE MATCH key";
+
+    /** A cluster queues no INVALIDATE, whatever the user's rights. Commands with the same categories stand in. */
+    private static final Map<String, String> STAND_INS = Map.of(INVALIDATE_TAG, UNLINK, INVALIDATE_MATCH, RESTORE);
+
     private static final List<String> READS = List.of("TYPE key", "SCAN 0");
     private static final List<String> CHANGES = List.of(
             "SET key x",
@@ -31,7 +39,9 @@ public final class RightsProbe {
             UNLINK,
             "PEXPIRE key 1",
             "TAG key key",
-            "INVALIDATE TAG key",
+            RESTORE,
+            INVALIDATE_TAG,
+            INVALIDATE_MATCH,
             "TORC SPREAD key",
             "CLIENT KILL ID 0");
 
@@ -39,6 +49,7 @@ public final class RightsProbe {
 
     /**
      * Returns the first words of the commands that the servers would run for a user, and MULTI if that is one.
+     * INVALIDATE stands for INVALIDATE TAG, and INVALIDATE MATCH is listed in full.
      *
      * @param key the key that they are about; null for keys in general
      */
@@ -54,11 +65,11 @@ public final class RightsProbe {
         boolean hasPatterns = key == null && isAboutKey(replies.getFirst());
         List<String> allowed = new ArrayList<>(queued.getFirst().isError() ? List.of() : List.of("MULTI"));
         for (int i = 0; i < lines.size(); i++) {
-            // A cluster queues no INVALIDATE, whatever the user's rights. UNLINK has the same categories, and stands
-            // in.
-            RespValue reply = replies.get(isNeverQueued(replies.get(i)) ? lines.indexOf(UNLINK) : i);
+            String line = lines.get(i);
+            RespValue reply =
+                    replies.get(isNeverQueued(replies.get(i)) ? lines.indexOf(STAND_INS.getOrDefault(line, UNLINK)) : i);
             if (!isRefused(reply) || hasPatterns && isAboutKey(reply)) {
-                allowed.add(lines.get(i).split(" ", 2)[0]);
+                allowed.add(line.equals(INVALIDATE_MATCH) ? "INVALIDATE MATCH" : line.split(" ", 2)[0]);
             }
         }
         return allowed;
@@ -94,7 +105,8 @@ public final class RightsProbe {
         return reply.isError() && reply.text().equals(Errors.NOT_INSIDE_MULTI.text());
     }
 
-    private static boolean isAboutKey(RespValue reply) throws IOException {
+    /** Whether a reply denies a key, as opposed to the command. */
+    public static boolean isAboutKey(RespValue reply) throws IOException {
         return reply.isError()
                 && reply.text().startsWith("NOPERM")
                 && reply.text().contains("to access");

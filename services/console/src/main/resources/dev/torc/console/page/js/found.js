@@ -119,7 +119,7 @@ export function keySearch(session, deleteAll) {
     show(list,
         h('header', {}, h('p', {class: 'muted'}, summary(entries)),
             // A pattern deletes keys of all types, so it would delete more than a list of one type shows.
-            session.may('INVALIDATE') && pattern !== '*' && matched.size === 1 && !isName && !shown.type
+            session.may('INVALIDATE MATCH') && pattern !== '*' && matched.size === 1 && !isName && !shown.type
                 && h('button', {class: 'danger small', onclick: () => deleteAll(...matched)}, 'Delete them all …'),
             rights && canCreate(rights)
                 && h('button', {class: 'plain', onclick: () => newKey(rights, shown.db, pattern)}, 'Create it …')),
