@@ -248,4 +248,10 @@ class TrueFiguresTest {
                         .toString())
                 .contains("keys=1, exact=false, databases=[0], examples=[shop:1]");
     }
+
+    @Test
+    void aScoreThatIsALargeIdKeepsItsDigits() throws Exception {
+        console.ask("ZADD", "ids", "17994159641451234", "m");
+        assertThat(console.send("GET", "/v1/keys/ids", "").body()).contains("17994159641451234");
+    }
 }

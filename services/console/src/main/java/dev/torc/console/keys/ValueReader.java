@@ -150,7 +150,7 @@ final class ValueReader {
         if (Double.isInfinite(score)) {
             return text;
         }
-        return score == Math.rint(score) && Math.abs(score) < 1e15 ? (Object) (long) score : score;
+        return score == Math.rint(score) && Math.abs(score) < 0x1p63 ? (Object) (long) score : score;
     }
 
     private void set() throws IOException {
