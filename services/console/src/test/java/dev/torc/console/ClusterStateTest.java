@@ -81,7 +81,9 @@ class ClusterStateTest {
         assertThat(commands("~* +@all -@write +hset", "")).contains("HSET").doesNotContain("SET", "UNLINK");
         assertThat(commands("%R~* +@all", "")).contains("SCAN").doesNotContain("SET", "UNLINK");
         assertThat(commands("~shop:* +@all", "")).contains("SET", "INVALIDATE MATCH");
-        assertThat(commands("~shop:* +@all -@dangerous", "")).contains("INVALIDATE").doesNotContain("INVALIDATE MATCH");
+        assertThat(commands("~shop:* +@all -@dangerous", ""))
+                .contains("INVALIDATE")
+                .doesNotContain("INVALIDATE MATCH");
         assertThat(commands("%R~* ~shop:* +@all", "shop:1")).contains("SET");
         assertThat(commands("%R~* ~shop:* +@all", "k")).doesNotContain("SET");
         assertThat(commands("~* +@read +@write", "k")).contains("SET").doesNotContain("MULTI");

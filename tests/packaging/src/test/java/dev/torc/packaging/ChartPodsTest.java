@@ -141,10 +141,9 @@ class ChartPodsTest {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(console.log()).contains("The console is at"));
         String page = "http://127.0.0.1:" + console.port + "/v1/cluster";
         await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(Commands.run("curl", "-s", "-u", "default:" + PASSWORD, page))
-                                .as("the console reaches nodes and managers before an administrator has logged in")
-                                .contains("missingManagers"));
+                .untilAsserted(() -> assertThat(Commands.run("curl", "-s", "-u", "default:" + PASSWORD, page))
+                        .as("the console reaches nodes and managers before an administrator has logged in")
+                        .contains("missingManagers"));
         return new Running(replica, primary, proxy);
     }
 

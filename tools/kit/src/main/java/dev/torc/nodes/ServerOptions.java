@@ -217,7 +217,8 @@ public final class ServerOptions {
      * rotation. A password from anywhere else stays, because a pipe can be read only once.
      */
     public NodeAccess reread(NodeAccess first) throws IOException {
-        String password = regularFile("password-file") instanceof Path file ? NodeAccess.firstLine(file) : first.password();
+        String password =
+                regularFile("password-file") instanceof Path file ? NodeAccess.firstLine(file) : first.password();
         NodeAccess now = new NodeAccess(
                 password, first.tls(), first.user(), first.isPasswordOptional(), first.secret(), first.peers());
         return regularFile(CLUSTER_PASSWORD) instanceof Path file

@@ -43,7 +43,9 @@ public final class Managers implements AutoCloseable {
             Map.of(),
             Map.of(),
             List.of(new ManagerView.Notice(
-                    "warning", "The cluster's state is unknown, because " + HiddenPasswordException.TEXT + ".", false)));
+                    "warning",
+                    "The cluster's state is unknown, because " + HiddenPasswordException.TEXT + ".",
+                    false)));
 
     /** Thrown instead of connecting without a password, whose refusal would look like managers that are down. */
     private static final class HiddenPasswordException extends IOException {

@@ -104,7 +104,9 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
             }
             boolean isComplete = walk.isDone();
             isExact &= isComplete && !here.hasDeniedKeys;
-            estimated += isComplete ? here.keys : Math.max(here.keys, (double) here.keys * database.keys() / Math.max(1, seen));
+            estimated += isComplete
+                    ? here.keys
+                    : Math.max(here.keys, (double) here.keys * database.keys() / Math.max(1, seen));
         }
         Map<String, Object> preview = new LinkedHashMap<>();
         preview.put("keys", Math.round(estimated));

@@ -82,7 +82,12 @@ public final class Watcher implements AutoCloseable {
      * @param refusal the error with which the nodes refuse to name the members, which are then outdated; or empty
      */
     record View(
-            Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline, List<Node> proxies, String refusal) {
+            Members members,
+            Map<Node, NodeWatch> watches,
+            List<Track> tracks,
+            Timeline timeline,
+            List<Node> proxies,
+            String refusal) {
         /** Nodes that are asked together. */
         private static final int AT_A_TIME = 32;
 

@@ -66,8 +66,8 @@ public final class RightsProbe {
         List<String> allowed = new ArrayList<>(queued.getFirst().isError() ? List.of() : List.of("MULTI"));
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
-            RespValue reply =
-                    replies.get(isNeverQueued(replies.get(i)) ? lines.indexOf(STAND_INS.getOrDefault(line, UNLINK)) : i);
+            RespValue reply = replies.get(
+                    isNeverQueued(replies.get(i)) ? lines.indexOf(STAND_INS.getOrDefault(line, UNLINK)) : i);
             if (!isRefused(reply) || hasPatterns && isAboutKey(reply)) {
                 allowed.add(line.equals(INVALIDATE_MATCH) ? "INVALIDATE MATCH" : line.split(" ", 2)[0]);
             }

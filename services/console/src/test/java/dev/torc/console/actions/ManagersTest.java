@@ -82,7 +82,9 @@ class ManagersTest {
     @Test
     void theConnectionOutlastsAnActionWhileNoPageIsOpen() throws IOException {
         try (FakeServer node = new FakeServer()) {
-            node.answer(words -> words.contains("CONFIG") ? "*4\r\n+cluster-managers\r\n+any:1\r\n+cluster-password\r\n+\r\n" : "+OK\r\n");
+            node.answer(words -> words.contains("CONFIG")
+                    ? "*4\r\n+cluster-managers\r\n+any:1\r\n+cluster-password\r\n+\r\n"
+                    : "+OK\r\n");
             Cluster cluster = Cluster.at("redis://:secret@127.0.0.1:" + node.port());
             try (Logins logins = new Logins(cluster, cluster::access, false, () -> Trusted.THIS_MACHINE);
                     Watcher watcher = new Watcher(cluster.nodes(), logins);
