@@ -237,4 +237,21 @@ class TrueFiguresTest {
             }
         }
     }
+
+    @Test
+    void aTagsPreviewSkipsOtherUsersKeys() throws Exception {
+        console.setUser("shop", "~shop:* +@all -@dangerous");
+        console.ask("SET", "other:1", "v");
+        console.ask("SET", "shop:1", "v", "TAGS", "1", "shop:t");
+        String request = "{\"tags\": [\"shop:t\"], \"preview\": true}";
+        assertThat(map(console.as(basic("shop", "secret"), "POST", "/v1/invalidate", request))
+                        .toString())
+                .contains("keys=1, exact=false, databases=[0], examples=[shop:1]");
+    }
+
+    @Test
+    void aScoreThatIsALargeIdKeepsItsDigits() throws Exception {
+        console.ask("ZADD", "ids", "17994159641451234", "m");
+        assertThat(console.send("GET", "/v1/keys/ids", "").body()).contains("17994159641451234");
+    }
 }
