@@ -3,11 +3,13 @@ package dev.torc.replication.replica;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.PrimaryRead;
 import dev.torc.commands.call.environment.Replication.Primary;
+import dev.torc.heap.HeapExhaustedException;
 import dev.torc.heap.SharedHeap;
 import dev.torc.links.Connector;
 import dev.torc.links.Login;
 import dev.torc.protocol.client.RespClient;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,16 @@ public final class ReadLinks implements AutoCloseable {
     /** Longer replies are received one at a time, because they pass through the Java heap. */
     private static final int SMALL_REPLY_BYTES = 256 << 10;
 
+    /** Long replies, including those that wait for their turn, leave the other links to short ones. */
+    private static final int LARGE_REPLIES_MAX = LINKS_MAX / 2;
+
+    /** A long reply does not get its turn. Unlike an I/O error, this says nothing about the other links. */
+    private static final class BusyException extends IOException {
+        BusyException() {
+            super("too many long replies are being fetched");
+        }
+    }
+
     private record Target(String host, int port, PrimaryRead.Session session) {}
 
     private final ServerState server;
@@ -38,6 +50,7 @@ public final class ReadLinks implements AutoCloseable {
     private final Semaphore room = new Semaphore(LINKS_MAX, true);
     private final Semaphore blockingRoom = new Semaphore(BLOCKING_LINKS_MAX);
 
+    private final Semaphore largeRoom = new Semaphore(LARGE_REPLIES_MAX);
     private final ReentrantLock largeReply = new ReentrantLock(true);
 
     /** The most recently used one is last. */
@@ -90,7 +103,7 @@ public final class ReadLinks implements AutoCloseable {
             return reply;
         } catch (IOException | RuntimeException e) {
             Connector.close(link.socket);
-            if (link.usedNs != 0) {
+            if (link.usedNs != 0 && !(e instanceof BusyException || e instanceof HeapExhaustedException)) {
                 close(); // the other used ones have probably broken too
             }
             throw e;
@@ -154,16 +167,35 @@ public final class ReadLinks implements AutoCloseable {
             } finally {
                 if (largeReply.isHeldByCurrentThread()) {
                     largeReply.unlock();
+                    largeRoom.release();
                 }
             }
         }
 
-        @SuppressWarnings("LockNotBeforeTry") // the exchange unlocks
-        private void makeRoom(long bytes) {
-            if (bytes > SMALL_REPLY_BYTES && !largeReply.isHeldByCurrentThread()) {
-                largeReply.lock();
+        private void makeRoom(long bytes, long heldBytes) throws IOException {
+            if (heldBytes > SMALL_REPLY_BYTES && !largeReply.isHeldByCurrentThread()) {
+                awaitTurn();
             }
-            SharedHeap.PROCESS.require(bytes, bytes);
+            SharedHeap.PROCESS.require(bytes, heldBytes);
+        }
+
+        /** Takes the lock and a permit, which the exchange returns. */
+        private void awaitTurn() throws IOException {
+            if (!largeRoom.tryAcquire()) {
+                throw new BusyException();
+            }
+            try {
+                if (!largeReply.tryLock(REPLY_MS, TimeUnit.MILLISECONDS)) {
+                    throw new BusyException();
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException();
+            } finally {
+                if (!largeReply.isHeldByCurrentThread()) {
+                    largeRoom.release();
+                }
+            }
         }
 
         private RespClient logIn() throws IOException {

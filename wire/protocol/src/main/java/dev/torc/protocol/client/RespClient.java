@@ -11,11 +11,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class RespClient implements AutoCloseable {
     /** Redis's longest string, plus what DUMP adds to it. */
     public static final long REPLY_MAX = (512L << 20) + (1 << 20);
+
+    private static final int FIRST_PIECE_BYTES = 256;
+    private static final int PIECE_BYTES = 64 << 10;
 
     private static final int BUFFER = 1 << 16;
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -233,34 +237,52 @@ public final class RespClient implements AutoCloseable {
         return (char) first + reader.line();
     }
 
+    /** Permits an allocation, delays it, or refuses it by throwing. */
+    @FunctionalInterface
+    public interface Room {
+        /** @param heldBytes how much of the reply has been received */
+        void make(long bytes, long heldBytes) throws IOException;
+    }
+
     /**
-     * Returns the next reply as the server has sent it. No other may be under way.
-     *
-     * @param onGrowth is told the size of each larger buffer in advance, and may throw
+     * Returns the next reply as the server has sent it. No other may be under way. The reply is collected in pieces and
+     * joined once, because a growing array would allocate up to five times its size.
      */
-    public byte[] receiveEncoded(LongConsumer onGrowth) throws IOException {
+    public byte[] receiveEncoded(Room room) throws IOException {
         InputStream from = input();
         ReplyScanner scanner = new ReplyScanner();
-        byte[] reply = new byte[256];
+        List<byte[]> pieces = new ArrayList<>();
         int length = 0;
         while (!scanner.isComplete()) {
-            if (length == reply.length) {
-                if (length > REPLY_MAX / 2) {
-                    throw new MalformedReplyException("a reply of more than " + length + " bytes");
+            if (length > REPLY_MAX) {
+                throw new MalformedReplyException("a reply of more than " + REPLY_MAX + " bytes");
+            }
+            int size = Math.clamp(length, FIRST_PIECE_BYTES, PIECE_BYTES);
+            room.make(size, length);
+            byte[] piece = new byte[size];
+            length += fill(piece, from, scanner);
+            pieces.add(piece);
+        }
+        room.make(length, length);
+        ByteBuffer reply = ByteBuffer.allocate(length);
+        pieces.forEach(piece -> reply.put(piece, 0, Math.min(piece.length, reply.remaining())));
+        return reply.array();
+    }
+
+    /** Reads until the piece is full or the reply is complete, and returns how many of its bytes are the reply's. */
+    private static int fill(byte[] piece, InputStream from, ReplyScanner scanner) throws IOException {
+        int filled = 0;
+        try (NativeBuffer scanned = NativeBuffer.confined(piece.length)) {
+            while (filled < piece.length && !scanner.isComplete()) {
+                int read = from.read(piece, filled, piece.length - filled);
+                if (read < 0) {
+                    throw new EOFException("the server closed the connection");
                 }
-                onGrowth.accept(2L * length);
-                reply = Arrays.copyOf(reply, 2 * length);
-            }
-            int read = from.read(reply, length, Math.min(reply.length - length, 64 << 10));
-            if (read < 0) {
-                throw new EOFException("the server closed the connection");
-            }
-            try (NativeBuffer piece = NativeBuffer.confined(read)) {
-                Memory.copy(reply, length, piece.address(), read);
-                length += scanner.scan(piece.address(), read);
+                Memory.copy(piece, filled, scanned.address(), read);
+                filled += scanner.scan(scanned.address(), read);
             }
         }
-        return Arrays.copyOf(reply, length);
+        return filled;
     }
 
     /**

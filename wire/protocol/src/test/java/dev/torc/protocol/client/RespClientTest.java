@@ -53,6 +53,18 @@ class RespClientTest {
     }
 
     @Test
+    void anEncodedReplyAllocatesAboutTwiceItsSize() throws IOException {
+        String value = "0123456789".repeat(110_000);
+        String start = "*2\r\n:7\r\n$" + value.length() + "\r";
+        long[] allocated = {0};
+
+        byte[] reply = client(start, "\n" + value, "\r\n").receiveEncoded((bytes, _) -> allocated[0] += bytes);
+
+        assertThat(reply).asString(StandardCharsets.UTF_8).isEqualTo(start + "\n" + value + "\r\n");
+        assertThat(allocated[0]).isBetween(2L * reply.length, 2L * reply.length + (64 << 10));
+    }
+
+    @Test
     void writesCommandsWithLengthsInBytes() throws IOException {
         client("+OK\r\n").call("SET", "größe", "");
 
