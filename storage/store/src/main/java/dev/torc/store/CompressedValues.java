@@ -170,11 +170,15 @@ final class CompressedValues {
 
     /**
      * Returns how much memory must stay free when a value becomes plain. It is negative if colder entries may be
-     * evicted instead, which the next commands do: for a costly value, or in a cache that evicts anyway.
+     * evicted instead, which the next commands do: for a costly value, or in a cache that evicts anyway. A replica
+     * cannot evict, and is as full as its primary, so its costly values take the excess that it tolerates.
      */
     private long spareBytes(Key key) {
         KeyspaceMemory memory = keyspace.memory();
         long headroom = memory.maxmemory() / Compression.HEADROOM_SHARE;
+        if (queue != null && keyspace.isHeld(Keyspace.Hold.REPLICA) && queue.isCostly(key.hash())) {
+            return -headroom;
+        }
         boolean mayEvict = queue != null
                 && memory.canEvict()
                 && (queue.isCostly(key.hash()) || partition.stats().evicted() > 0);
