@@ -49,9 +49,10 @@ final class JsonErrors {
         return kind == JsonKind.REAL ? "number" : kind.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Redis's texts about syntax have no code. Torc's own name a rule, and get one. */
+    /** Redis's texts about syntax have no code. Torc's own name a rule or Torc, and get one. */
     static CommandException of(JsonException problem) {
         String text = String.valueOf(problem.getMessage());
-        return new CommandException(text.contains("(expected: ") ? "ERR " + text : text);
+        boolean isOwn = text.contains("(expected: ") || text.endsWith("Torc does not support");
+        return new CommandException(isOwn ? "ERR " + text : text);
     }
 }

@@ -29,6 +29,13 @@ class JsonLimitsTest {
     }
 
     @Test
+    void anUnsupportedRegularExpressionHasAnErrorCode() {
+        server.send("JSON.SET k $ [\"alice\"]");
+
+        assertThat(server.send("JSON.GET k $[?(@=~\"(?-u)al\")]")).startsWith("-ERR regular expression with the flag");
+    }
+
+    @Test
     void aDumpOfRedis88IsRestored() {
         byte[] dump = HexFormat.of().parseHex("078145e25238df912c040504a1616101000c007cf546c6485cb589");
 
