@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.memcached.Statistics;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedParser.Outcome;
 import dev.torc.protocol.memcached.MemcachedRequest;
@@ -16,7 +17,6 @@ import java.util.function.Consumer;
  */
 final class MemcachedDispatcher {
     private static final byte[] NOTHING = new byte[0];
-    private static final String VERSION = "1.6.18";
 
     /** Most keys of one "get", since each may become a request of its own. */
     private static final int KEYS_MAX = 1 << 16;
@@ -131,7 +131,7 @@ final class MemcachedDispatcher {
     private void runHere(MemcachedClient client) {
         switch (request.verb()) {
             case META_NOOP -> say(client, "MN");
-            case VERSION -> say(client, "VERSION " + VERSION);
+            case VERSION -> say(client, "VERSION " + Statistics.VERSION);
             case VERBOSITY -> say(client, "OK");
             case QUIT -> client.closeAfterReplies();
             default -> say(client, "ERROR");
@@ -139,31 +139,20 @@ final class MemcachedDispatcher {
     }
 
     private boolean stats(MemcachedClient client) {
-        if (hasMemcachedServers()) {
-            say(client, stats(Map.of()));
-            return true;
-        }
-        if (client.mustWaitForAll()) {
+        MemcachedStats.Section section = MemcachedStats.Section.named(request.word(1));
+        if (section == null) {
+            say(client, "ERROR");
+        } else if (hasMemcachedServers()) {
+            say(client, new MemcachedStats(loop, Map.of()).text(section));
+        } else if (client.mustWaitForAll()) {
             return false;
+        } else {
+            Consumer<byte[]> later = client.queue().answerLater();
+            PrimariesInfo nodes = loop.primariesInfo();
+            nodes.ask(() -> later.accept(
+                    Answer.memcached(new MemcachedStats(loop, nodes.totals().asMemcachedStats()).text(section))));
         }
-        Consumer<byte[]> later = client.queue().answerLater();
-        PrimariesInfo nodes = loop.primariesInfo();
-        nodes.ask(() -> later.accept(Answer.memcached(stats(nodes.totals().asMemcachedStats()))));
         return true;
-    }
-
-    private String stats(Map<String, Long> ofNodes) {
-        StringBuilder text = new StringBuilder(
-                "STAT pid %d\r\nSTAT uptime %d\r\nSTAT version %s\r\nSTAT curr_connections %d\r\nSTAT max_connections %d\r\n"
-                        .formatted(
-                                ProcessHandle.current().pid(),
-                                loop.proxy().uptimeSeconds(),
-                                VERSION,
-                                loop.proxy().clients(),
-                                loop.settings().clientsMax()));
-        text.append("STAT time " + System.currentTimeMillis() / 1_000 + "\r\n");
-        ofNodes.forEach((name, value) -> text.append("STAT " + name + " " + value + "\r\n"));
-        return text.append("END").toString();
     }
 
     private boolean flush(MemcachedClient client) {

@@ -118,6 +118,9 @@ class ProxyTest {
                     .containsPattern("STAT curr_items ([5-9]\\d|\\d{3,})\n")
                     .containsPattern("STAT bytes [1-9]")
                     .contains("STAT get_hits ", "STAT get_misses ", "STAT evictions ", "STAT limit_maxbytes ");
+            assertThat(String.join(" ", peer.ask("stats settings\r\nstats items\r\nstats slabs\r\nstats reset\r\n")))
+                    .matches("STAT maxbytes \\d+ STAT maxconns \\d+ END STAT items:1:number [1-9]\\d+ END"
+                            + " STAT active_slabs 0 STAT total_malloced [1-9]\\d+ END ERROR");
             assertThat(peer.ask("get memcached3 nothing memcached1 memcached2\r\n"))
                     .containsExactly(
                             "VALUE memcached3 7 2",
