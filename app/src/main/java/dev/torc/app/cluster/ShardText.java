@@ -24,6 +24,10 @@ record ShardText(ClusterReport report, Shard shard) {
         List<String> paragraphs = new ArrayList<>();
         if (report.lineage().waiting().get(shard.id()) instanceof Lineage.Evidence evidence) {
             paragraphs.add(String.join("\n", new RebuildText(report, shard).lines(evidence)));
+        } else if (!report.state(shard).hasPrimary() && hasOnlyPriorityZero()) {
+            paragraphs.add(shard.id() + " is not served, because its in-sync replicas have priority 0. Start its primary,"
+                    + " raise replica-priority on " + report.inSync(shard).getFirst().address()
+                    + ", or promote one with: torc cluster continue " + shard.id());
         } else if (report.state(shard) == ShardState.REVIEW) {
             paragraphs.add(review());
         } else {
@@ -46,13 +50,13 @@ record ShardText(ClusterReport report, Shard shard) {
         return paragraphs;
     }
 
+    private boolean hasOnlyPriorityZero() {
+        List<Node> inSync = report.inSync(shard);
+        return !inSync.isEmpty() && inSync.stream().allMatch(node -> ClusterText.priority(report, node) == 0);
+    }
+
     private String review() {
         List<Node> inSync = report.inSync(shard);
-        if (!inSync.isEmpty() && inSync.stream().allMatch(node -> ClusterText.priority(report, node) == 0)) {
-            return shard.id() + " is not served, because its in-sync replicas have priority 0. Start its primary, raise"
-                    + " replica-priority on " + inSync.getFirst().address()
-                    + ", or promote one with: torc cluster continue " + shard.id();
-        }
         if (!inSync.isEmpty()) {
             return shard.id() + " is not served. " + inSync.getFirst().address()
                     + " is in sync, but no manager reaches it. Fix the network between them, and it takes over.";

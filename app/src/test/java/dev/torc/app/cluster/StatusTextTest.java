@@ -145,6 +145,18 @@ class StatusTextTest {
     }
 
     @Test
+    void saysFromTheStartThatNoReplicaMayTakeOver() {
+        Pulse replica =
+                new Pulse("b.1", 0, 4, 5_100, true, Upstream.HEARD, "shard-1", Progress.NONE, new Health(100, true, 0));
+        String advice = "raise replica-priority on 10.0.0.2:6379";
+
+        assertThat(text(report(Shard.State.SERVED, Map.of("b", replica)))).contains("failing over", advice);
+        assertThat(text(report(Shard.State.REVIEW, Map.of("b", replica)))).contains(advice);
+        assertThat(text(report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100), "b", replica))))
+                .doesNotContain(advice);
+    }
+
+    @Test
     void namesANodeThatLoadsAndAManagerThatIsMissing() {
         Pulse loading = new Pulse("b.2", 0, 4, 5_100, true, Upstream.HEARD, "", Progress.NONE, new Health(34, true));
         ClusterReport report = report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100), "b", loading));
