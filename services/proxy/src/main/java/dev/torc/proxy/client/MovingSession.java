@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.hosting.Replay;
 import dev.torc.proxy.link.PendingRequests;
 import dev.torc.proxy.link.SessionReplay;
@@ -426,7 +427,7 @@ final class MovingSession implements SessionUser {
         loop.stats().uncertain += pending.doubtful();
         loop.stats().notExecuted += pending.count() - pending.doubtful();
         for (; !pending.isEmpty() && !is(Modes.MUTED | Modes.BLOCKED); pending.removeFirst()) {
-            client.refuse((pending.doubtful() > 0 && !isReadFirst()
+            client.refuse((pending.doubtful() > 0 && mayFirstHaveWritten()
                             ? "UNCERTAIN the command may or may not have been executed: "
                             : "ERR not executed: ")
                     + why);
@@ -435,8 +436,10 @@ final class MovingSession implements SessionUser {
         client.closeAfterReplies(why);
     }
 
-    private boolean isReadFirst() {
-        return loop.proxy().commands().lookup(pending.firstName()) instanceof CommandSpec spec && spec.isReadonly();
+    private boolean mayFirstHaveWritten() {
+        return !(pending.firstCommand(loop.proxy().commands()) instanceof CommandSpec spec)
+                || spec.name().equals("exec")
+                || !HostedSessions.isRepeatable(spec);
     }
 
     @Override

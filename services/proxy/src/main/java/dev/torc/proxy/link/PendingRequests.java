@@ -1,9 +1,12 @@
 package dev.torc.proxy.link;
 
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Bytes;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The requests that a client's session has not answered, kept so that another session can run them. */
 public final class PendingRequests {
@@ -11,6 +14,9 @@ public final class PendingRequests {
     private static final int WINDOW_BYTES = 1 << 20;
 
     private static final int ENTRY_BYTES = 2 * Long.BYTES;
+
+    /** Covers the names of any command and subcommand, with their headers. */
+    private static final int NAMES_BYTES = 96;
 
     private final Bytes bytes;
 
@@ -61,9 +67,12 @@ public final class PendingRequests {
         return Memory.getLong(entries.first() + Long.BYTES);
     }
 
-    /** Returns the first request's command, cut off if it is too long for a known one. */
-    public String firstName() {
-        return Memory.toLatin1(bytes.first(), Math.min(length(0), 64)).split("\r\n", -1)[2];
+    /** Returns the first request's command or subcommand, or null if it is unknown. */
+    public @Nullable CommandSpec firstCommand(CommandTable commands) {
+        String[] lines = Memory.toLatin1(bytes.first(), Math.min(length(0), NAMES_BYTES))
+                .split("\r\n", -1);
+        CommandSpec spec = commands.lookup(lines[2]);
+        return spec != null && spec.hasSubcommands() && lines.length > 4 ? spec.subcommand(lines[4]) : spec;
     }
 
     public void removeFirst() {

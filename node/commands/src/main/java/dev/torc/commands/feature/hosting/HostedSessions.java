@@ -171,6 +171,11 @@ public final class HostedSessions {
         if (context.isRequest() && call.client().transaction() instanceof Transaction transaction) {
             return !spec.name().equals("exec") || !transaction.isAborted(); // its lost commands may have written
         }
+        return isRepeatable(spec);
+    }
+
+    /** Whether a command changes nothing outside of its session. For EXEC, that depends on the queued commands. */
+    public static boolean isRepeatable(CommandSpec spec) {
         return spec.isReadonly()
                 || spec.changesSubscriptions()
                 || REPEATABLE.contains(spec.group())
