@@ -25,9 +25,11 @@ record ShardText(ClusterReport report, Shard shard) {
         if (report.lineage().waiting().get(shard.id()) instanceof Lineage.Evidence evidence) {
             paragraphs.add(String.join("\n", new RebuildText(report, shard).lines(evidence)));
         } else if (!report.state(shard).hasPrimary() && hasOnlyPriorityZero()) {
-            paragraphs.add(shard.id() + " is not served, because its in-sync replicas have priority 0. Start its primary,"
-                    + " raise replica-priority on " + report.inSync(shard).getFirst().address()
-                    + ", or promote one with: torc cluster continue " + shard.id());
+            paragraphs.add(
+                    shard.id() + " is not served, because its in-sync replicas have priority 0. Start its primary,"
+                            + " raise replica-priority on "
+                            + report.inSync(shard).getFirst().address()
+                            + ", or promote one with: torc cluster continue " + shard.id());
         } else if (report.state(shard) == ShardState.REVIEW) {
             paragraphs.add(review());
         } else {

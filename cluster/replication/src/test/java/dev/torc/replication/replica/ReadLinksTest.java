@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 class ReadLinksTest {
     private static final int LINKS = 64;
     private static final String LOGIN = "+OK\r\n".repeat(3);
-    private static final Replication.Primary PRIMARY = new Replication.Primary(
-            "primary", 1, Replication.Link.CONNECTED, 0, -1, 0, 0, Replication.Copy.NONE, "");
+    private static final Replication.Primary PRIMARY =
+            new Replication.Primary("primary", 1, Replication.Link.CONNECTED, 0, -1, 0, 0, Replication.Copy.NONE, "");
     private static final PrimaryRead READ = new PrimaryRead(
             new PrimaryRead.Session("default", 0, 2), List.of(Login.command(List.of("HVALS", "h"))), false);
 

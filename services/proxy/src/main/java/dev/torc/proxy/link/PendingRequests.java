@@ -69,8 +69,8 @@ public final class PendingRequests {
 
     /** Returns the first request's command or subcommand, or null if it is unknown. */
     public @Nullable CommandSpec firstCommand(CommandTable commands) {
-        String[] lines = Memory.toLatin1(bytes.first(), Math.min(length(0), NAMES_BYTES))
-                .split("\r\n", -1);
+        String[] lines =
+                Memory.toLatin1(bytes.first(), Math.min(length(0), NAMES_BYTES)).split("\r\n", -1);
         CommandSpec spec = commands.lookup(lines[2]);
         return spec != null && spec.hasSubcommands() && lines.length > 4 ? spec.subcommand(lines[4]) : spec;
     }
