@@ -82,7 +82,7 @@ public final class HotValues {
         if (weight > counted) {
             add(cell, hash, length, isCostly, weight, counted);
             if (command != null && table[cell] == hash) {
-                long stamp = commandStamp + (isCostly ? 1 : 0);
+                long stamp = commandStamp + (isCostly ? 1L : 0L);
                 table[cell + 1] = stamp << STAMP_SHIFT | Integer.toUnsignedLong((int) table[cell + 1]);
             }
         }
@@ -184,6 +184,6 @@ public final class HotValues {
     }
 
     private long bytesAt(int cell) {
-        return (int) table[cell + 1] >>> BYTES_SHIFT;
+        return Integer.toUnsignedLong((int) table[cell + 1]) >>> BYTES_SHIFT;
     }
 }

@@ -32,8 +32,8 @@ public final class PermissionCheck implements AdmissionCheck {
     @Override
     public Verdict check(Call call, long hash, Context context) {
         CommandSpec spec = call.spec();
-        boolean standsForExec = exec != null && spec.has(Trait.CROSS_SHARD) && !spec.isAdmin();
-        return verdictOn(standsForExec ? exec : spec, call, context);
+        boolean standsForExec = spec.has(Trait.CROSS_SHARD) && !spec.isAdmin();
+        return verdictOn(standsForExec && exec != null ? exec : spec, call, context);
     }
 
     /** Checks a command with the call's client and arguments. */
