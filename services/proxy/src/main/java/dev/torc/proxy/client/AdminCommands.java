@@ -53,7 +53,10 @@ final class AdminCommands {
 
     /** Returns why a client may not run a command, or null. The proxy's own commands have their own rules. */
     @Nullable String refusal(Client client, CommandSpec spec, Route route, CommandWords words) {
-        return spec.has(CommandFlag.ADMIN) && route != Route.LOCAL && loop.settings().hostsSessions() && isApplication(client)
+        return spec.has(CommandFlag.ADMIN)
+                        && route != Route.LOCAL
+                        && loop.settings().hostsSessions()
+                        && isApplication(client)
                 ? ApplicationCommands.refusal(spec, words)
                 : null;
     }
@@ -78,17 +81,27 @@ final class AdminCommands {
             }
             case "function|delete", "function|flush", "function|load", "function|restore" ->
                 change(client, words, shards.stream().limit(1).toList()); // the nodes share their functions
-            case "hotkeys|start" -> IntStream.range(2, words.count()).anyMatch(i -> words.is(i, "slots"))
-                    ? client.refuse("ERR SLOTS parameter cannot be used in non-cluster mode")
-                    : change(client, words, shards);
-            case "acl|log" -> words.count() == 3 && words.is(2, "reset")
-                    ? change(client, words, shards)
-                    : read(client, spec, words, shards);
+            case "hotkeys|start" ->
+                IntStream.range(2, words.count()).anyMatch(i -> words.is(i, "slots"))
+                        ? client.refuse("ERR SLOTS parameter cannot be used in non-cluster mode")
+                        : change(client, words, shards);
+            case "acl|log" ->
+                words.count() == 3 && words.is(2, "reset")
+                        ? change(client, words, shards)
+                        : read(client, spec, words, shards);
             case "latency|reset" ->
-                splitter.administer(client, words, shards, false, () -> AdminMerges.ofLatencyReset(pool, shards.size()));
-            case "hotkeys|get", "lastsave", "latency|doctor", "latency|graph", "latency|histogram", "latency|history",
-                    "latency|latest", "memory|doctor", "memory|malloc-stats", "memory|stats" ->
-                read(client, spec, words, shards);
+                splitter.administer(
+                        client, words, shards, false, () -> AdminMerges.ofLatencyReset(pool, shards.size()));
+            case "hotkeys|get",
+                    "lastsave",
+                    "latency|doctor",
+                    "latency|graph",
+                    "latency|histogram",
+                    "latency|history",
+                    "latency|latest",
+                    "memory|doctor",
+                    "memory|malloc-stats",
+                    "memory|stats" -> read(client, spec, words, shards);
             default -> change(client, words, shards);
         };
     }
@@ -113,7 +126,9 @@ final class AdminCommands {
             case "memory|stats" -> AdminMerges.ofMemoryStats(pool, parts);
             default ->
                 AdminMerges.ofReports(
-                        pool, shards.stream().map(shard -> shard.primary().toString()).toList(), client.state().resp3);
+                        pool,
+                        shards.stream().map(shard -> shard.primary().toString()).toList(),
+                        client.state().resp3);
         };
     }
 

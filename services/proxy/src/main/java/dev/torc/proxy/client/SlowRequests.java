@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the latest slow requests, and where their time was spent. Any thread may use it. */
 public final class SlowRequests {
     private static final int KEPT = 128;
-    private static final List<List<String>> WITH_SECRETS = List.of(List.of("acl", "setuser"), List.of("torc", "config", "set"));
+    private static final List<List<String>> WITH_SECRETS =
+            List.of(List.of("acl", "setuser"), List.of("torc", "config", "set"));
 
     /** @param times says where the request's time was spent */
     record Entry(@Nullable Tenant tenant, CommandLog.Entry logged, String times) {}
@@ -46,7 +47,8 @@ public final class SlowRequests {
             int length = command.size();
             if (words.size() > length
                     && IntStream.range(0, length).allMatch(i -> command.get(i).equalsIgnoreCase(words.get(i)))) {
-                return Stream.concat(words.stream().limit(length), Stream.of("(redacted)")).toList();
+                return Stream.concat(words.stream().limit(length), Stream.of("(redacted)"))
+                        .toList();
             }
         }
         return words;

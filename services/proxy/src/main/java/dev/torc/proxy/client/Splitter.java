@@ -137,7 +137,8 @@ final class Splitter {
     }
 
     /** Sends an administrative command to primaries, on connections of its own because it may take long. */
-    boolean administer(Client client, CommandWords words, List<Shard> shards, boolean readOnly, Supplier<Merge> merges) {
+    boolean administer(
+            Client client, CommandWords words, List<Shard> shards, boolean readOnly, Supplier<Merge> merges) {
         if (client.mustWaitForAll()) {
             return false;
         }

@@ -6,7 +6,13 @@ import java.util.Locale;
 /** A channel or pattern that a client subscribes to. Each character of the name is one byte. */
 record Subscription(Kind kind, String name) {
     /** The beginnings of the channels of key-space events. */
-    private static final List<String> EVENTS = List.of("__keyspace@", "__keyevent@", "__subkeyspace@", "__subkeyevent@", "__subkeyspaceitem@", "__subkeyspaceevent@");
+    private static final List<String> EVENTS = List.of(
+            "__keyspace@",
+            "__keyevent@",
+            "__subkeyspace@",
+            "__subkeyevent@",
+            "__subkeyspaceitem@",
+            "__subkeyspaceevent@");
 
     /** About how many bytes of the heap a subscription takes besides its name. */
     private static final int OVERHEAD_BYTES = 200;

@@ -42,7 +42,10 @@ public final class LinkKind {
     /** A command of a greeting that earlier releases refuse. */
     static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
 
-    /** Marks a connection that announces no kind of reads as a proxy's. Redis refuses it, and earlier releases ignore it. */
+    /**
+     * Marks a connection that announces no kind of reads as a proxy's. Redis refuses it, and earlier releases ignore
+     * it.
+     */
     static final byte[] PROXY_CAPA = command("CLIENT", "CAPA", ProxyConnections.CAPABILITY);
 
     /** A command of a greeting that Redis refuses before 7.2. */

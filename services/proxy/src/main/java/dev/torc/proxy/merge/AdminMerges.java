@@ -54,7 +54,9 @@ public final class AdminMerges {
     /** For LATENCY RESET. Nodes mostly have the same events, so their sum would count each several times. */
     public static Merge ofLatencyReset(BufferPool pool, int parts) {
         return new PartReplies(
-                pool, parts, orError(true, rule(counts -> ReplyTree.of(numbers(counts).max().orElseThrow()))));
+                pool,
+                parts,
+                orError(true, rule(counts -> ReplyTree.of(numbers(counts).max().orElseThrow()))));
     }
 
     /** For ACL LOG: the newest entries of all nodes. */
@@ -82,7 +84,8 @@ public final class AdminMerges {
                 String text = reply.text().substring(reply.type() == '=' ? VERBATIM_FORMAT.length() : 0);
                 sections.add("# " + nodes.get(i) + "\n" + text.stripTrailing() + "\n");
             }
-            return output.append(new Answer(resp3).verbatim(String.join("\n", sections)).bytes());
+            return output.append(
+                    new Answer(resp3).verbatim(String.join("\n", sections)).bytes());
         });
     }
 
@@ -117,7 +120,8 @@ public final class AdminMerges {
 
     /** An event is its name, the time and duration of its last sample, and its maximum. */
     private static ReplyTree latest(ReplyTree one, ReplyTree other) {
-        Comparator<ReplyTree> order = Comparator.<ReplyTree>comparingLong(event -> event.item(1).number())
+        Comparator<ReplyTree> order = Comparator.<ReplyTree>comparingLong(
+                        event -> event.item(1).number())
                 .thenComparingLong(event -> event.item(2).number());
         ReplyTree newer = order.compare(one, other) >= 0 ? one : other;
         long max = Math.max(one.item(3).number(), other.item(3).number());
@@ -191,7 +195,8 @@ public final class AdminMerges {
         return switch (name) {
             case "selected-slots" -> slotRanges(elements(values));
             case "by-cpu-time-us", "by-net-bytes" -> ranking(values);
-            case "collection-start-time-unix-ms" -> ReplyTree.of(numbers(values).min().orElseThrow());
+            case "collection-start-time-unix-ms" ->
+                ReplyTree.of(numbers(values).min().orElseThrow());
             case "tracking-active", "sample-ratio", "collection-duration-ms" ->
                 ReplyTree.of(numbers(values).max().orElseThrow());
             default -> ReplyTree.of(numbers(values).sum());
@@ -199,7 +204,8 @@ public final class AdminMerges {
     }
 
     private static ReplyTree ranking(List<ReplyTree> rankings) {
-        ReplyTree sums = byField(rankings, (_, costs) -> ReplyTree.of(numbers(costs).sum()));
+        ReplyTree sums =
+                byField(rankings, (_, costs) -> ReplyTree.of(numbers(costs).sum()));
         Map<ReplyTree, ReplyTree> sorted = new LinkedHashMap<>();
         sums.fields().entrySet().stream()
                 .sorted(Comparator.comparingLong(key -> -key.getValue().number()))
@@ -210,8 +216,8 @@ public final class AdminMerges {
     /** Joins ranges of slots. A range of one slot has one number. */
     private static ReplyTree slotRanges(List<ReplyTree> ranges) {
         BitSet slots = new BitSet();
-        ranges.forEach(range ->
-                slots.set((int) range.item(0).number(), (int) range.items().getLast().number() + 1));
+        ranges.forEach(range -> slots.set(
+                (int) range.item(0).number(), (int) range.items().getLast().number() + 1));
         List<ReplyTree> joined = new ArrayList<>();
         for (int first = slots.nextSetBit(0); first >= 0; first = slots.nextSetBit(slots.nextClearBit(first))) {
             joined.add(ReplyTree.array(LongStream.of(first, slots.nextClearBit(first) - 1L)
@@ -226,7 +232,9 @@ public final class AdminMerges {
     private static ReplyTree byField(List<ReplyTree> maps, BiFunction<String, List<ReplyTree>, ReplyTree> merge) {
         Map<ReplyTree, List<ReplyTree>> values = new LinkedHashMap<>();
         for (ReplyTree map : maps) {
-            map.fields().forEach((name, value) -> values.computeIfAbsent(name, _ -> new ArrayList<>()).add(value));
+            map.fields()
+                    .forEach((name, value) ->
+                            values.computeIfAbsent(name, _ -> new ArrayList<>()).add(value));
         }
         Map<ReplyTree, ReplyTree> merged = new LinkedHashMap<>();
         values.forEach((name, all) -> merged.put(name, merge.apply(name.text(), all)));
@@ -246,8 +254,10 @@ public final class AdminMerges {
     }
 
     private static PartReplies.Rule rule(Function<List<ReplyTree>, ReplyTree> merge) {
-        return (replies, output) -> output.append(
-                merge.apply(trees(replies)).write(new StringBuilder()).toString().getBytes(StandardCharsets.ISO_8859_1));
+        return (replies, output) -> output.append(merge.apply(trees(replies))
+                .write(new StringBuilder())
+                .toString()
+                .getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private static List<ReplyTree> trees(PartReplies replies) {

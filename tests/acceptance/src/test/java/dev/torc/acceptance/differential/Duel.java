@@ -107,7 +107,11 @@ final class Duel implements AutoCloseable {
 
     /** Returns false if the server under test has refused the command. */
     private boolean callUnlessRefused(
-            Step.Call call, Script.Session session, long nowMs, Predicate<String> isRefusal, List<Mismatch> mismatches) {
+            Step.Call call,
+            Script.Session session,
+            long nowMs,
+            Predicate<String> isRefusal,
+            List<Mismatch> mismatches) {
         RespReply actual = send(tested, call, session, nowMs).read();
         if (actual.isError() && isRefusal.test(actual.text())) {
             // An unknown command aborts an open transaction, as the refusal has done.

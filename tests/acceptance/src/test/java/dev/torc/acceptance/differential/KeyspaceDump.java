@@ -55,8 +55,7 @@ final class KeyspaceDump {
         for (int db = 0; db < DATABASES; db++) {
             List<RespReply> keys = replies.get(2 * db + 1).items();
             if (!keys.isEmpty()) {
-                dump.readDatabase(
-                        side, db, keys.stream().map(RespReply::text).toList());
+                dump.readDatabase(side, db, keys.stream().map(RespReply::text).toList());
             }
         }
         connection.expect("SELECT", "0");

@@ -150,7 +150,8 @@ class TwoShardScriptsTest {
     /** Removes the mismatches with events if both servers have sent the same ones, because shards do not take turns. */
     private static List<Mismatch> withoutReorderedEvents(List<Mismatch> mismatches) {
         List<Mismatch> ofEvents = mismatches.stream()
-                .filter(mismatch -> mismatch.expected().contains("message\\r\\n") && mismatch.expected().matches(".*__(sub)?key.*"))
+                .filter(mismatch -> mismatch.expected().contains("message\\r\\n")
+                        && mismatch.expected().matches(".*__(sub)?key.*"))
                 .toList();
         return messages(ofEvents, Mismatch::expected).equals(messages(ofEvents, Mismatch::actual))
                 ? mismatches.stream().filter(each -> !ofEvents.contains(each)).toList()

@@ -81,7 +81,8 @@ class TwoShardsTest {
         privilegesWithOneShard = privileges();
 
         List<String> names = IntStream.range(0, 600).mapToObj(i -> "n" + i).toList();
-        List<Scan> scans = IntStream.range(0, 8).mapToObj(i -> new Scan("set" + i)).toList();
+        List<Scan> scans =
+                IntStream.range(0, 8).mapToObj(i -> new Scan("set" + i)).toList();
         for (Scan scan : scans) {
             say(application, "SADD " + scan.key + " " + String.join(" ", names));
             scan.step();
@@ -116,7 +117,15 @@ class TwoShardsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"'keys', '*'", "'scan', 0", "'dbsize'", "'randomkey'", "'flushdb'", "'flushall'", "'invalidate', 'all'"})
+            strings = {
+                "'keys', '*'",
+                "'scan', 0",
+                "'dbsize'",
+                "'randomkey'",
+                "'flushdb'",
+                "'flushall'",
+                "'invalidate', 'all'"
+            })
     void aScriptThatNeedsOtherShardsHasNoEffect(String words) {
         say(application, "SET k before");
         assertThat(eval("redis.call('set', KEYS[1], 'after') return redis.call(" + words + ")"))
@@ -228,7 +237,8 @@ class TwoShardsTest {
                 .containsPattern("by-net-bytes .40 .3 k19 :\\d+ .3 k18 :\\d+ .3 k17 ");
         assertThat(say(admin, "MEMORY STATS")).contains("keys.count :20 ");
         assertThat(say(admin, "LATENCY HISTOGRAM set")).contains("calls :20 ").endsWith(":20");
-        assertThat(admin.expect("MEMORY", "DOCTOR").text().split("# 127.0.0.1:", -1)).hasSize(3);
+        assertThat(admin.expect("MEMORY", "DOCTOR").text().split("# 127.0.0.1:", -1))
+                .hasSize(3);
         assertThat(say(admin, "HOTKEYS RESET; HOTKEYS GET")).isEqualTo(protocol.equals("2") ? "+OK $-1" : "+OK _");
     }
 
@@ -237,7 +247,8 @@ class TwoShardsTest {
         IntStream.range(0, 40).forEach(i -> say(application, "SET k" + i + " 1"));
         long sum = 0;
         for (int port : cluster.portsOfPrimaries()) {
-            RespReply size = connect(port, SessionCluster.ADMIN_PASSWORD).expect("EVAL", "return redis.call('dbsize')", "0");
+            RespReply size =
+                    connect(port, SessionCluster.ADMIN_PASSWORD).expect("EVAL", "return redis.call('dbsize')", "0");
             sum += Long.parseLong(size.text());
         }
         assertThat(sum).isEqualTo(40);

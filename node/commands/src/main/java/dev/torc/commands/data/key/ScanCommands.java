@@ -41,7 +41,8 @@ final class ScanCommands {
 
     /** Whether the cursor may go unchanged to a proxy's client, whose next call may reach another process. */
     private static boolean hidesFailovers(Call call) {
-        return call.client().hosted() != null || call.inScript() && call.server().cluster() != null;
+        return call.client().hosted() != null
+                || call.inScript() && call.server().cluster() != null;
     }
 
     /** Reads a proxy's cursor. Each process orders a slot's keys differently, so another's cursor repeats its slot. */

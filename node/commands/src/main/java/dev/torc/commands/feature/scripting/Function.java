@@ -32,7 +32,6 @@ record Function(
         return new Function(name, lua, body, description, flags, keepsToKeys, commands);
     }
 
-
     Function keepingToKeys() {
         return new Function(name, lua, body, description, flags, true, foreseen);
     }

@@ -45,8 +45,7 @@ final class FunctionCommands {
     /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
     private static void change(Call call, LibraryDraft.Edit edit) {
         Libraries libraries = Libraries.of(call.server());
-        libraries.store.change(
-                call, libraries.edit(edit, mayBeRepeated(call)));
+        libraries.store.change(call, libraries.edit(edit, mayBeRepeated(call)));
     }
 
     /**

@@ -80,7 +80,9 @@ record Library(String name, String source, Map<String, Function> functions) {
             ForeseenCommands foreseen = new ForeseenCommands(server.commands(), text);
             functions.replaceAll((_, function) -> {
                 int id = Chunk.idOf(function.body());
-                return keys.functionKeepsToKeys(id) ? function.keepingToKeys() : function.foreseeing(foreseen.ofFunction(id));
+                return keys.functionKeepsToKeys(id)
+                        ? function.keepingToKeys()
+                        : function.foreseeing(foreseen.ofFunction(id));
             });
         } catch (StackOverflowError _) {
             // The text is nested too deeply to tell, so the remaining functions lock all partitions.

@@ -77,7 +77,13 @@ final class ScriptMachine {
         run(ScriptKind.FUNCTION, function.name(), function.flags(), function.foreseen(), lua, function.body());
     }
 
-    private void run(ScriptKind kind, String name, @Nullable Set<ScriptFlag> flags, List<CommandSpec> foreseen, LuaState lua, LuaFunction body) {
+    private void run(
+            ScriptKind kind,
+            String name,
+            @Nullable Set<ScriptFlag> flags,
+            List<CommandSpec> foreseen,
+            LuaState lua,
+            LuaFunction body) {
         String refusal = call.inner().begin(flags, foreseen);
         if (refusal != null) {
             call.reply().error(refusal);
