@@ -36,7 +36,12 @@ import picocli.CommandLine.Option;
             "  torc cluster placement add --database 2 --prefix ''",
             "  torc cluster placement list"
         },
-        subcommands = {PlacementCommands.Show.class, PlacementCommands.Add.class, PlacementCommands.Remove.class, PlacementCommands.Cancel.class})
+        subcommands = {
+            PlacementCommands.Show.class,
+            PlacementCommands.Add.class,
+            PlacementCommands.Remove.class,
+            PlacementCommands.Cancel.class
+        })
 final class PlacementCommands extends CommandGroup {
     private static List<String> lines(Topology topology, List<Group> groups) {
         List<String> lines = new ArrayList<>(table(topology, groups));

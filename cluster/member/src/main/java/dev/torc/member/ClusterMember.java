@@ -184,7 +184,8 @@ public final class ClusterMember implements ServerCluster {
                 announced,
                 new PatchingCoordination(FailPoints.around(service)),
                 control,
-                new ShardSlots(slots, encrypted, () -> Objects.requireNonNull(node).topology()),
+                new ShardSlots(
+                        slots, encrypted, () -> Objects.requireNonNull(node).topology()),
                 clocks,
                 decisions::after,
                 Timing.DEFAULT,

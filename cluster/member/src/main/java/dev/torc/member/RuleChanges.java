@@ -27,8 +27,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Carries out TORC PLACEMENT ADD and REMOVE. The rules are part of the topology, so one compare-and-set orders each
- * change with all slot migrations and failovers: a node that knows of a migration also knows the rules before it.
- * With several shards, this only begins a {@link RuleChange}, which the managers finish. Thread-safe.
+ * change with all slot migrations and failovers: a node that knows of a migration also knows the rules before it. With
+ * several shards, this only begins a {@link RuleChange}, which the managers finish. Thread-safe.
  */
 final class RuleChanges {
     private static final long POLL_MS = 20;
@@ -125,7 +125,8 @@ final class RuleChanges {
 
     /** Changes one group at a time, because a change has one pivot. */
     private void remove(int db, Names names) throws Refusal, InterruptedException {
-        for (int slot : Homes.of(WholeDatabases.NONE, place.topology().placement()).slotsOfRules(db)) {
+        for (int slot :
+                Homes.of(WholeDatabases.NONE, place.topology().placement()).slotsOfRules(db)) {
             UnaryOperator<PlacementRules> edit = rules -> rules.of(db).stream()
                     .filter(group -> group.slot() == slot)
                     .findAny()

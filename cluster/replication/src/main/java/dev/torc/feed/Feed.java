@@ -184,8 +184,7 @@ public final class Feed implements AutoCloseable {
     }
 
     /**
-     * Appends the effects of a frame that concern selected keys, without those on keys that the copy has yet to
-     * bring.
+     * Appends the effects of a frame that concern selected keys, without those on keys that the copy has yet to bring.
      *
      * @param keyless says which effects without a key are wanted
      */

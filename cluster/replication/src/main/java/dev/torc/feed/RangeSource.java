@@ -197,8 +197,7 @@ public final class RangeSource implements AutoCloseable {
     }
 
     private long walk(HashRange range, RangeWalk.Visitor visitor) {
-        return walk.slice(
-                range.first(), range.last(), SLICE, EntryPieces.WHOLE_MAX, visitor.within(wanted));
+        return walk.slice(range.first(), range.last(), SLICE, EntryPieces.WHOLE_MAX, visitor.within(wanted));
     }
 
     /**

@@ -85,7 +85,8 @@ public record FetchRequest(
                     Math.max(0, number(named, "max-rate")),
                     named.containsKey("place") ? new Rest(number(named, "place"), number(named, "position")) : null,
                     FollowRequest.formats(named),
-                    Homes.of(WholeDatabases.NONE, named.getOrDefault("rules", "")).text());
+                    Homes.of(WholeDatabases.NONE, named.getOrDefault("rules", ""))
+                            .text());
         } catch (IllegalArgumentException e) {
             throw new LinkException(String.valueOf(e.getMessage()));
         }

@@ -45,7 +45,8 @@ public final class MovingSlots implements AutoCloseable {
      * @param maxRate limit for the copy in bytes per second, or 0 for none
      * @param rules the placement rules, as {@link Homes#text}. If they change, only the keys that they switch move
      */
-    public record Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate, String rules) {
+    public record Fetch(
+            String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate, String rules) {
         public Fetch(String move, SlotSet slots, String host, int port, long sourceEpoch, long maxRate) {
             this(move, slots, host, port, sourceEpoch, maxRate, "");
         }
@@ -121,7 +122,7 @@ public final class MovingSlots implements AutoCloseable {
         server.keyspace().homes(Homes.of(before.pinned(), rules));
         SlotSet others = SlotSet.ALL.without(owned);
         if (!resting && !closed && !others.isEmpty()) { // keys may have left, although no slot has
-            cleaner.startOver();
+            cleaner.startOver(before);
             control.submit(() -> {
                 KeyWatch.of(server).forget(SlotSet.ALL);
                 Leases.of(server).forget(server.keyspace(), others);

@@ -2,12 +2,14 @@ package dev.torc.slots;
 
 import dev.torc.persistence.LoopLog;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.text.Plural;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,9 @@ final class SlotCleaner implements AutoCloseable {
     /** Counts the changes of placement rules. Each ends the cleaning that was scheduled before it. */
     private final AtomicLong placements = new AtomicLong();
 
+    /** Databases whose keys may be foreign because of a change of placement rules. */
+    private final Set<Integer> ruled = ConcurrentHashMap.newKeySet();
+
     /** Slots without any data left. Only the cleaner's thread uses it. */
     private SlotSet clean = SlotSet.NONE;
 
@@ -68,7 +73,13 @@ final class SlotCleaner implements AutoCloseable {
     }
 
     /** Looks through all foreign slots again soon, because placement rules have given keys other homes. */
-    void startOver() {
+    void startOver(Homes before) {
+        for (int db = 0; db < keyspace.databases(); db++) {
+            if (!before.pinned().has(db)
+                    && (before.hasRules(db) || keyspace.homes().hasRules(db))) {
+                ruled.add(db);
+            }
+        }
         placements.incrementAndGet();
         thread.execute(() -> clean = SlotSet.NONE);
         schedule(foreign);
@@ -92,7 +103,8 @@ final class SlotCleaner implements AutoCloseable {
 
     private void clean(SlotSet slots, long placement) {
         SlotSet due = slots.without(clean);
-        try (SlotWriter writer = new SlotWriter(keyspace, log, () -> placement == placements.get() ? foreign : SlotSet.NONE)) {
+        try (SlotWriter writer =
+                new SlotWriter(keyspace, log, () -> placement == placements.get() ? foreign : SlotSet.NONE)) {
             Set<Integer> misplaced = new TreeSet<>();
             int setting = keyspace.homes().pinned().count();
             long noted = keyspace.notes().numberOf(0, SETTING_NOTE);
@@ -137,7 +149,7 @@ final class SlotCleaner implements AutoCloseable {
     /** Whether a foreign key has not moved away in this process, and another setting would make it this shard's. */
     private boolean isOfOtherSetting(int db, int hashSlot, int home, SlotSet others) {
         return WholeDatabases.canHave(db)
-                && (placements.get() == 0 || keyspace.homes().pinned().has(db))
+                && !ruled.contains(db)
                 && !once.contains(home)
                 && !(others.contains(hashSlot) && others.contains(WholeDatabases.homeOf(db)));
     }

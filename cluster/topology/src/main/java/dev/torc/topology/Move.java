@@ -14,7 +14,9 @@ import java.util.List;
  * @param maxRate limit for the source in bytes per second, or 0 for none
  */
 public record Move(String id, List<SlotRange> slots, String from, String to, long maxRate) {
-    /** The start of the id of a step of a {@link RuleChange}. Its slots are the present homes of the keys it carries. */
+    /**
+     * The start of the id of a step of a {@link RuleChange}. Its slots are the present homes of the keys it carries.
+     */
     public static final String OF_RULES = "rules.";
 
     public Move {

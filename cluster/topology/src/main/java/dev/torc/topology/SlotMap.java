@@ -38,7 +38,13 @@ final class SlotMap {
         this(owners, goal, maxRate, moves, "", null);
     }
 
-    SlotMap(short[] owners, short @Nullable [] goal, long maxRate, List<Move> moves, String rules, @Nullable RuleChange change) {
+    SlotMap(
+            short[] owners,
+            short @Nullable [] goal,
+            long maxRate,
+            List<Move> moves,
+            String rules,
+            @Nullable RuleChange change) {
         this.change = change;
         this.rules = rules;
         this.owners = owners;
@@ -105,8 +111,9 @@ final class SlotMap {
 
     /** Returns the map with a new goal. Moves that it does not need are withdrawn. */
     SlotMap withGoal(short[] newGoal, long newMaxRate, List<Shard> shards) {
-        List<Move> kept =
-                moves.stream().filter(move -> move.isOfRules() || leadsTo(newGoal, move, shards)).toList();
+        List<Move> kept = moves.stream()
+                .filter(move -> move.isOfRules() || leadsTo(newGoal, move, shards))
+                .toList();
         return new SlotMap(owners, newGoal, newMaxRate, kept, rules, change);
     }
 

@@ -28,7 +28,11 @@ public final class TopologyFormat {
 
     public static byte[] encode(Topology topology) {
         StringBuilder text = new StringBuilder(4096);
-        text.append("torc-topology ").append(!topology.placement().isEmpty() ? 4 : topology.replaced().isEmpty() ? 2 : 3);
+        text.append("torc-topology ")
+                .append(
+                        !topology.placement().isEmpty()
+                                ? 4
+                                : topology.replaced().isEmpty() ? 2 : 3);
         text.append(' ').append(topology.epoch()).append('\n');
         topology.nodes().stream()
                 .sorted(Comparator.comparing(Node::id))

@@ -137,8 +137,8 @@ public final class KeyspaceWalks {
     }
 
     /**
-     * Visits the live records of one home slot ({@link Homes}) in a database. A key that exists all the time
-     * is visited exactly once. Takes the locks.
+     * Visits the live records of one home slot ({@link Homes}) in a database. A key that exists all the time is visited
+     * exactly once. Takes the locks.
      */
     public void forEachInSlot(int db, int slot, long nowMs, Visitor visitor) {
         Homes homes = keyspace.homes();

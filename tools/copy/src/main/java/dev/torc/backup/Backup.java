@@ -148,8 +148,9 @@ public final class Backup {
         if (!told.equals(Homes.NONE)) {
             homes = told;
         } else if (reply.isError() && reply.text().startsWith("NOPERM")) {
-            omissions.add("Not known: whether the cluster has pinned databases or placement rules. If so, a restore loses their keys"
-                    + " (expected: a user who may run CLUSTER SLOTS)");
+            omissions.add(
+                    "Not known: whether the cluster has pinned databases or placement rules. If so, a restore loses their keys"
+                            + " (expected: a user who may run CLUSTER SLOTS)");
         }
     }
 

@@ -69,10 +69,7 @@ record Manifest(String cluster, Instant taken, List<Entry> files, Homes homes) {
     /** Describes a single server's dump, which has only its own checksum. */
     static Manifest ofDump(ObjectStore.Item dump) {
         return new Manifest(
-                "",
-                Instant.EPOCH,
-                List.of(new Entry(dump.name(), dump.bytes(), "", SlotSet.ALL)),
-                Homes.NONE);
+                "", Instant.EPOCH, List.of(new Entry(dump.name(), dump.bytes(), "", SlotSet.ALL)), Homes.NONE);
     }
 
     /** Whether a key in a file was its shard's. If not, another file has the key. */
@@ -129,7 +126,8 @@ record Manifest(String cluster, Instant taken, List<Entry> files, Homes homes) {
             throw new IOException(folder.location() + " has no complete backup: there is no " + NAME, e);
         }
         String name = folder.location() + ", " + NAME;
-        if (lines.size() < 3 || !List.of(FIRST, FIRST_WITHOUT_RULES, FIRST_OF_DUMPS).contains(lines.getFirst())) {
+        if (lines.size() < 3
+                || !List.of(FIRST, FIRST_WITHOUT_RULES, FIRST_OF_DUMPS).contains(lines.getFirst())) {
             throw new IOException(name + " (expected: a first line '" + FIRST_OF_DUMPS + "' to '" + FIRST + "')");
         }
         List<Entry> entries = new ArrayList<>();

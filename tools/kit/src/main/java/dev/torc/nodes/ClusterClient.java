@@ -129,8 +129,7 @@ public final class ClusterClient implements AutoCloseable {
     public RespValue call(Request request) throws IOException {
         RespValue reply = call(List.of(request)).getFirst();
         if (reply.isError()) {
-            throw new RefusedException(
-                    request.primary(cluster.map(), database).address(), reply.text());
+            throw new RefusedException(request.primary(cluster.map(), database).address(), reply.text());
         }
         return reply;
     }

@@ -50,8 +50,7 @@ final class Pipeline implements Cluster.Attempt<Boolean> {
     public Boolean run(SlotMap map) throws IOException {
         Map<Node, Queue<Integer>> waiting = new LinkedHashMap<>();
         for (int i = answered.nextClearBit(0); i < requests.size(); i = answered.nextClearBit(i + 1)) {
-            Node node = redirects.getOrDefault(
-                    i, requests.get(i).primary(map, client.database()));
+            Node node = redirects.getOrDefault(i, requests.get(i).primary(map, client.database()));
             waiting.computeIfAbsent(node, _ -> new ArrayDeque<>()).add(i);
         }
         problem = null;

@@ -28,8 +28,7 @@ public final class SlotMap {
     private final boolean isCluster;
     private final Homes homes;
 
-    private SlotMap(
-            IntFunction<Node> primary, Map<Node, List<Node>> replicasOf, boolean isCluster, Homes homes) {
+    private SlotMap(IntFunction<Node> primary, Map<Node, List<Node>> replicasOf, boolean isCluster, Homes homes) {
         this.homes = homes;
         this.bySlot = new Node[Slots.COUNT];
         this.isCluster = isCluster;

@@ -238,7 +238,8 @@ public final class Discovery implements AutoCloseable {
         } else if (replies.get(1).isCompletedExceptionally() || replies.get(2).isCompletedExceptionally()) {
             return false;
         } else {
-            read = Topology.read(replies.get(1).join(), replies.get(2).join(), template.getDatabase(), asked.host(), this::node);
+            read = Topology.read(
+                    replies.get(1).join(), replies.get(2).join(), template.getDatabase(), asked.host(), this::node);
         }
         if (read == null) {
             return false;

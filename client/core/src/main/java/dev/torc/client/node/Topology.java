@@ -94,7 +94,11 @@ record Topology(long epoch, @Nullable Shard[] owners, PlacementRules rules) {
      * @return null if no slot is served
      */
     static @Nullable Topology read(
-            List<Object> info, List<Object> slots, int database, String asked, BiFunction<String, Integer, Node> nodes) {
+            List<Object> info,
+            List<Object> slots,
+            int database,
+            String asked,
+            BiFunction<String, Integer, Node> nodes) {
         Matcher epoch = EPOCH.matcher(new String((byte[]) info.get(0), UTF_8));
         Shard[] owners = new Shard[SlotHash.SLOT_COUNT];
         boolean any = false;

@@ -55,7 +55,7 @@ final class EntryCommands implements AutoCloseable {
     /** Writes the commands that store a copy of a key's entry, or echoes DEL if it has none. */
     void key(int db, String name) throws IOException {
         // The hash tag keeps the slot, so that the copy goes to the same shard and can be renamed to the key.
-        String copyName = prefix + "{" + Slots.tagFor(Slots.ofLatin1(name)) + "}:" + name;
+        String copyName = prefix + "{" + Slots.tagFor(keyspace.homes().ofLatin1(db, name)) + "}:" + name;
         try (NativeBuffer copy = NativeBuffer.copyOf(name);
                 pieces) {
             Key key = new Key().set(copy.address(), name.length(), keyspace.hasher());

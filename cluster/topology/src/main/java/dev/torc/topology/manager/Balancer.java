@@ -64,8 +64,8 @@ final class Balancer {
         BitSet remaining = change.remaining();
         Shard pivot = topology.shard(change.pivot());
         Shard other = topology.shard(Math.max(0, remaining.nextSetBit(0)));
-        List<SlotRange> slots =
-                Topology.runs(slot -> remaining.get(slot) && topology.shard(slot).equals(other));
+        List<SlotRange> slots = Topology.runs(
+                slot -> remaining.get(slot) && topology.shard(slot).equals(other));
         if (other.equals(pivot) || slots.isEmpty()) {
             draft.add("the new placement rules apply within " + pivot.id(), topology.switched(slots));
         } else if (pivot.state() == Shard.State.SERVED && other.state() == Shard.State.SERVED) {

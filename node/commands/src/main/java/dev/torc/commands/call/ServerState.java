@@ -150,7 +150,8 @@ public final class ServerState {
         return cluster == null
                 ? keyspace.databases()
                 : Math.max(
-                        settings.cluster.databases.intValue(), keyspace.homes().pinned().databases());
+                        settings.cluster.databases.intValue(),
+                        keyspace.homes().pinned().databases());
     }
 
     /** Whether one command may not use both databases, because they may be on different shards. */

@@ -25,8 +25,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether this node of a cluster has the home slots of all keys of a command ({@link Homes}). One per
- * event loop.
+ * Checks whether this node of a cluster has the home slots of all keys of a command ({@link Homes}). One per event
+ * loop.
  *
  * <p>It is asked before a command runs and never after, because a client that gets MOVED sends the command again, to
  * another node.
@@ -175,7 +175,8 @@ final class SlotCheck implements AdmissionCheck {
             return frozen(view);
         }
         int slot = slotOfKey(keys, 0);
-        return view.owner(slot) != null && !canServeTogether(keys, slot, view) ? CROSS_SLOT
+        return view.owner(slot) != null && !canServeTogether(keys, slot, view)
+                ? CROSS_SLOT
                 : locateSlot(view, slot, Hasher.slot(call.hash(keys.position(0))));
     }
 

@@ -81,7 +81,9 @@ final class KeyGroups {
         int database = client.state().database;
         int group = client.loop().placement().group(database, words.address(key), words.length(key));
         // A route may have sent the key to a pool, whose groups lie above the cluster's slots.
-        return group < Slots.COUNT && client.loop().proxy().whole().has(database) ? WholeDatabases.homeOf(database) : group;
+        return group < Slots.COUNT && client.loop().proxy().whole().has(database)
+                ? WholeDatabases.homeOf(database)
+                : group;
     }
 
     /** Returns the error for a command whose keys are of several groups. */

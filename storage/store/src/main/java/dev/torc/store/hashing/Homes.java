@@ -56,12 +56,14 @@ public final class Homes {
         this.change = change;
         this.text = text;
         PlacementRules next = change == null ? rules : change.next;
-        int ruled = both(rules.groups(), next.groups()).mapToInt(Group::db).max().orElse(-1) + 1;
+        int ruled =
+                both(rules.groups(), next.groups()).mapToInt(Group::db).max().orElse(-1) + 1;
         this.databases = new Database[Math.max(ruled, pinned.databases())];
         for (int db = 0; db < databases.length; db++) {
             List<Group> now = pinned.has(db) ? List.of(WholeDatabases.ruleOf(db)) : rules.of(db);
             List<Group> then = pinned.has(db) ? now : next.of(db);
-            int[] slots = both(now, then).mapToInt(Group::slot).distinct().sorted().toArray();
+            int[] slots =
+                    both(now, then).mapToInt(Group::slot).distinct().sorted().toArray();
             if (slots.length > 0) {
                 databases[db] = new Database(new RuleTable(now), then.equals(now) ? null : new RuleTable(then), slots);
             }

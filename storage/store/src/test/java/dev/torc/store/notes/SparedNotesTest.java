@@ -33,7 +33,8 @@ class SparedNotesTest {
     private void spare(SparedNotes in, Hasher by, int from, int to) {
         for (int i = from; i < to; i++) {
             try (NativeBuffer name = NativeBuffer.copyOf("k" + i)) {
-                of(in).add(new Key().set(name.address(), ("k" + i).length(), by), by);
+                Key spared = new Key().set(name.address(), ("k" + i).length(), by);
+                of(in).add(spared, spared.slot(), by);
             }
         }
     }

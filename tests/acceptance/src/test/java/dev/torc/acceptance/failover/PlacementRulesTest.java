@@ -3,11 +3,15 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Build;
+import dev.torc.app.cluster.ClusterCommand;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
+import dev.torc.client.Cache;
+import dev.torc.client.Torc;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -16,6 +20,11 @@ import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenants;
+import dev.torc.proxy.topology.AskedNodes;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.NodeLogin;
+import dev.torc.proxy.topology.Placement;
+import dev.torc.proxy.topology.TopologySource;
 import dev.torc.proxy.topology.WatchedManagers;
 import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
@@ -27,10 +36,15 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,13 +70,24 @@ class PlacementRulesTest {
     private TestCluster cluster;
 
     private ProxyServer proxy() throws IOException {
+        return proxy(listener -> new WatchedManagers(
+                CoordinationSettings.open(cluster.managerServers(), "torc"), false, null, listener));
+    }
+
+    /** Such a proxy hears of new rules late. */
+    private ProxyServer pollingProxy() throws IOException {
+        List<NodeAddress> seeds =
+                List.of(NodeAddress.of(TestCluster.HOST, cluster.clientPorts().getFirst()));
+        return proxy(listener -> new AskedNodes(seeds, new NodeLogin(null, null, null), listener));
+    }
+
+    private static ProxyServer proxy(Function<Consumer<Placement>, TopologySource> source) throws IOException {
         ClientSettings clients = new ClientSettings(
                 Tenants.open(), 200, 0, 60_000, -1, new LinkSettings(null, null, false, 30_000, 60_000));
         return new ProxyServer(
                 "test",
                 new ProxySettings(TestCluster.HOST, -1, 0, 0, 0, 1, 64 << 20, null, null, clients),
-                listener -> new WatchedManagers(
-                        CoordinationSettings.open(cluster.managerServers(), "torc"), false, null, listener));
+                source::apply);
     }
 
     private static RespConnection connect(ProxyServer proxy) throws IOException {
@@ -139,21 +164,24 @@ class PlacementRulesTest {
                                     report.topology(),
                                     1,
                                     0,
-                                    report.spares().stream().filter(node -> report.state(node) == NodeState.SPARE).toList(),
- report.places(),
- 0,
- timing,
+                                    report.spares().stream()
+                                            .filter(node -> report.state(node) == NodeState.SPARE)
+                                            .toList(),
+                                    report.places(),
+                                    0,
+                                    timing,
                                     0)),
                             _ -> true);
         }
         cluster.awaitBalance();
     }
 
-    private static void run(Object command, String... arguments) {
+    private static String run(Object command, String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
         int code = new CommandLine(command).setOut(writer).setErr(writer).execute(arguments);
         assertThat(code).as(output.toString()).isZero();
+        return output.toString();
     }
 
     @Test
@@ -170,11 +198,17 @@ class PlacementRulesTest {
                 assertThat(place("ADD", "0", "PREFIX", "bull:", "PREFIX", "cache:")
                                 .text())
                         .isEqualTo("OK");
-                assertThat(place("REMOVE", "0", "PREFIX", "cache:").text()).isEqualTo("OK");
+                String managers = "--managers=" + cluster.managerServers();
+                assertThat(run(new ClusterCommand(), "placement", "remove", "--prefix", "cache:", managers))
+                        .contains("'bull:'", "'schedule'");
+                assertThat(run(new ClusterCommand(), "placement", "list", "--json", managers))
+                        .contains("\"queue:\"");
                 assertThat(place("ADD", "0", "SUFFIX", "x").text()).startsWith("ERR syntax");
                 cluster.failOver();
                 cluster.awaitComplete();
-                assertThat(place("LIST").wire()).contains("queue:", "schedule", "bull:").doesNotContain("cache:");
+                assertThat(place("LIST").wire())
+                        .contains("queue:", "schedule", "bull:")
+                        .doesNotContain("cache:");
                 assertEachKeyIsServedOnce(client, keys);
 
                 List<String> scanned = new ArrayList<>();
@@ -193,11 +227,18 @@ class PlacementRulesTest {
                 assertClusterClientsAreRedirectedWithAsk(keys);
 
                 String url = TestCluster.HOST + ":" + cluster.clientPorts().getLast();
-                for (String form : List.of("--dump=false", "--dump=true")) {
+                assertJavaClientFindsItsKeys(client, url);
+                try (RespConnection node = primary(0)) {
+                    assertThat(node.call("REGION", "SHARDS").text()).contains("placement rules");
+                    assertThat(node.call("REGION", "MARKS", "eu").text()).contains("placement rules");
+                }
+                for (String form : Effort.of(List.of("--dump=true"), List.of("--dump=false", "--dump=true"))) {
                     String folder = home.resolve("backup" + form).toString();
                     run(new BackupCommand(), "--server", url, "--to", folder, form);
                     client.expect("FLUSHALL");
+                    assertThat(place("REMOVE", "0", "PREFIX", "bull:").text()).isEqualTo("OK");
                     run(new RestoreCommand(), "--server", url, "--from", folder);
+                    assertThat(cluster.topology().rules()).contains("bull");
                     assertEachKeyIsServedOnce(client, keys);
                 }
 
@@ -219,38 +260,82 @@ class PlacementRulesTest {
         try (TestCluster started = TestCluster.calm(home, 3, 0, "--appendfsync", "always")) {
             cluster = started;
             try (ProxyServer proxy = proxy();
+                    ProxyServer polling = pollingProxy();
                     RespConnection client = connect(proxy);
                     RespConnection popper = connect(proxy)) {
                 List<String> keys = fill(client, "a:", "b:", "cache:");
                 assertThat(client.call("RENAME", "a:1", "a:2").text()).startsWith("CROSSSLOT");
                 popper.send("BRPOP a:list 0\r\n");
                 AtomicBoolean isDone = new AtomicBoolean();
-                CompletableFuture<Integer> rounds = CompletableFuture.supplyAsync(() -> count(proxy, isDone));
+                CompletableFuture<Integer> rounds = CompletableFuture.supplyAsync(() -> count(polling, isDone));
                 try {
                     assertThat(place("ADD", "0", "PREFIX", "a:").text()).isEqualTo("OK");
                     client.expect("RENAME", "a:1", "a:other");
                     client.expect("RENAME", "a:other", "a:1");
                     assertThat(place("ADD", "0", "PREFIX", "b:").text()).isEqualTo("OK");
-                    assertThat(place("ADD", "0", "KEY", "a:1", "KEY", "b:1").text()).isEqualTo("OK");
+                    assertThat(place("ADD", "0", "KEY", "a:1", "KEY", "b:1").text())
+                            .isEqualTo("OK");
                     assertThat(place("LIST").items()).hasSize(1);
-                    
+
                     assertThat(place("REMOVE", "0", "PREFIX", "a:").text()).isEqualTo("OK");
                 } finally {
                     isDone.set(true);
                 }
                 String expected = Integer.toString(rounds.join());
                 for (String counter : COUNTERS) {
-                    assertThat(client.call("GETDEL", counter).text()).as(counter).isEqualTo(expected);
+                    assertThat(client.call("GETDEL", counter).text())
+                            .as(counter)
+                            .isEqualTo(expected);
                 }
                 client.expect("RPUSH", "a:list", "job");
                 assertThat(popper.read().wire()).contains("job");
                 assertEachKeyIsServedOnce(client, keys);
                 awaitCleaning(keys.size());
 
-                for (String step : List.of("source-sealed", "source-released")) {
+                for (String step : Effort.of(List.<String>of(), List.of("source-sealed", "source-released"))) {
                     assertSurvivesCrashAt(step, client, keys);
                 }
+                assertAStuckChangeCanBeCancelled(client, keys);
             }
+        }
+    }
+
+    private void assertAStuckChangeCanBeCancelled(RespConnection client, List<String> keys) throws Exception {
+        String before = cluster.topology().placement();
+        int pivot = cluster.topology().owner(Slots.ofLatin1("cache:"));
+        int last = IntStream.of(cluster.topology().owners())
+                .distinct()
+                .filter(shard -> shard != pivot)
+                .toArray()[1];
+        int stopped = cluster.members(last).getFirst();
+        String stoppedShard = cluster.topology().shards().get(last).id();
+        try (RespConnection asker = primary(pivot);
+                RespConnection canceller = primary(pivot)) {
+            cluster.node(stopped).kill();
+            asker.send("TORC PLACEMENT ADD 0 PREFIX cache:\r\n");
+            TestCluster.await("keys of the running shard have moved")
+                    .until(() -> cluster.topology().moves().stream()
+                            .anyMatch(move -> move.from().equals(stoppedShard)));
+            canceller.expect("TORC", "PLACEMENT", "CANCEL");
+            assertThat(asker.read().text()).contains("cancelled");
+        }
+        assertThat(cluster.topology().placement()).isEqualTo(before);
+        cluster.startNode(stopped);
+        cluster.awaitComplete();
+        assertEachKeyIsServedOnce(client, keys);
+    }
+
+    private void assertJavaClientFindsItsKeys(RespConnection client, String url) {
+        try (Torc torc =
+                Torc.builder("redis://" + url).timeout(Duration.ofSeconds(60)).connect()) {
+            Cache<String, String> cache = torc.cache("bull", String.class).build();
+            Map<String, String> values =
+                    IntStream.range(0, 30).boxed().collect(Collectors.toMap(i -> "item" + i, i -> "v" + i));
+            cache.putAll(values);
+            assertThat(client.expect("KEYS", "bull:*item*").items()).hasSize(values.size());
+            assertThat(cache.getAllPresent(values.keySet())).isEqualTo(values);
+            cache.invalidateAll(values.keySet());
+            assertThat(client.expect("KEYS", "bull:*item*").items()).isEmpty();
         }
     }
 
@@ -260,7 +345,8 @@ class PlacementRulesTest {
             int round = 0;
             while (!isDone.get() && round < 100_000) {
                 String next = Integer.toString(++round);
-                COUNTERS.forEach(key -> assertThat(client.call("INCR", key).text()).as(key).isEqualTo(next));
+                COUNTERS.forEach(key ->
+                        assertThat(client.call("INCR", key).text()).as(key).isEqualTo(next));
             }
             return round;
         } catch (IOException e) {
@@ -276,7 +362,8 @@ class PlacementRulesTest {
         cluster.killAt(TestCluster.nodeName(source), step, 1, cluster.node(source));
         try (RespConnection asker = primary((pivot + 2) % 3)) {
             asker.send("TORC PLACEMENT " + (adds ? "ADD" : "REMOVE") + " 0 PREFIX cache:\r\n");
-            TestCluster.await("the source is killed at " + step).until(() -> !cluster.node(source).isRunning());
+            TestCluster.await("the source is killed at " + step)
+                    .until(() -> !cluster.node(source).isRunning());
             cluster.startNode(cluster.members(adds ? pivot : (pivot + 1) % 3).getFirst());
             cluster.startMissing();
             assertThat(asker.read().text()).isEqualTo("OK");

@@ -95,7 +95,9 @@ final class Attribute {
             ofKeys("matched and then written under a placement rule", STRING)
                     .prefix(RULED)
                     .meanwhile(MATCH, "SET $ later"),
-            ofKeys("matched meanwhile under a placement rule", STRING).prefix(RULED).meanwhile(MATCH),
+            ofKeys("matched meanwhile under a placement rule", STRING)
+                    .prefix(RULED)
+                    .meanwhile(MATCH),
             ofKeys("all of a string", STRING)
                     .twice()
                     .first(FLAGS)

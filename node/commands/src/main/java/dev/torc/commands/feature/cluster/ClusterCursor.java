@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A proxy keeps the cursor in a number, which has room for three digits of the process. It writes a tilde before the
  * position. Servers that would not know themselves by these digits refuse such a cursor.
  *
- * @param process names the process in whose order of keys the position counts; {@code 0} at the start of a slot; {@code r}
- *     and a mark in a {@link RuledScan}
+ * @param process names the process in whose order of keys the position counts; {@code 0} at the start of a slot;
+ *     {@code r} and a mark in a {@link RuledScan}
  * @param position a cursor of SCAN within the slot
  */
 public record ClusterCursor(String process, int slot, long position) {

@@ -34,8 +34,7 @@ final class RuledScan {
         this.isWanted = isWanted;
         int digest = homes.text().hashCode();
         for (int slot : slots) {
-            digest = 31 * digest
-                    + (view.owner(slot) instanceof ClusterView.Shard shard ? shard.id() : "").hashCode();
+            digest = 31 * digest + (view.owner(slot) instanceof ClusterView.Shard shard ? shard.id() : "").hashCode();
         }
         this.layout = digest;
     }

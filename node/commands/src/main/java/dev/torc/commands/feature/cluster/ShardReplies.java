@@ -73,7 +73,8 @@ final class ShardReplies {
         boolean name = !endpoints.prefers("hostname") && !node.hostname().isEmpty();
         boolean zone = !node.zone().isEmpty();
         int whole = call.keyspace().homes().pinned().count();
-        reply.map((address ? 1 : 0) + (name ? 1 : 0) + (zone ? 1 : 0) + (whole > 0 ? 1 : 0) + (rules.isEmpty() ? 0 : 1));
+        reply.map(
+                (address ? 1 : 0) + (name ? 1 : 0) + (zone ? 1 : 0) + (whole > 0 ? 1 : 0) + (rules.isEmpty() ? 0 : 1));
         if (!rules.isEmpty()) {
             reply.field(Homes.FIELD, rules);
         }

@@ -25,6 +25,9 @@ final class MarksCommand {
         if (!RegionClocks.isSource(source)) {
             throw new CommandException("ERR source (expected: the name of a region, or KIND:NAME, in lowercase)");
         }
+        if (call.count() == 3 && !RegionClocks.isOutside(source)) {
+            ShardsCommand.requireHashSlots(call);
+        }
         SourceMarks marks = SourceMarks.of(call.server());
         try {
             if (call.count() > 3) {

@@ -25,9 +25,7 @@ final class ShardsCommand {
             return;
         }
         ClusterView view = cluster.view();
-        if (view.shards().size() > 1 && call.keyspace().homes().hasRules(RegionCommands.DB)) {
-            throw new CommandException(RegionErrors.PLACEMENT_RULES);
-        }
+        requireHashSlots(call);
         ClusterEndpoints endpoints = new ClusterEndpoints(call.server().settings().cluster, call.client());
         reply.array(view.shards().size());
         for (int i = 0; i < view.shards().size(); i++) {
@@ -37,6 +35,15 @@ final class ShardsCommand {
             String host = endpoints.host(shard.primary());
             host = host == null || host.equals("?") ? "" : host;
             shard(reply, shard.id(), host, endpoints.port(shard.primary()), SlotSet.of(slots));
+        }
+    }
+
+    /** Stops a relay, which finds keys by hash slot, before it can miss those that a placement rule has moved. */
+    static void requireHashSlots(Call call) {
+        if (call.server().cluster() instanceof Cluster cluster
+                && cluster.view().shards().size() > 1
+                && call.keyspace().homes().hasRules(RegionCommands.DB)) {
+            throw new CommandException(RegionErrors.PLACEMENT_RULES);
         }
     }
 

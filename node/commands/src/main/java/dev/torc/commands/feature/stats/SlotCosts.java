@@ -51,9 +51,7 @@ public final class SlotCosts {
             return hasShardChannel ? Slots.of(call.address(1), call.length(1)) : -1;
         }
         KeyPositions keys = call.keys();
-        return keys.count() == 0
-                ? -1
-                : call.home(keys.position(0));
+        return keys.count() == 0 ? -1 : call.home(keys.position(0));
     }
 
     private void add(int slot, Kind kind, long amount) {
