@@ -9,6 +9,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.HeldValue;
+import dev.torc.store.hashing.Homes;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,7 +173,7 @@ class CopierTest {
 
     @Test
     void aDraftThatIsEvictedHalfwayDoesNotBecomeTheValue() throws IOException {
-        Draft draft = new Draft(KEY, 0, true, (name, to) -> {
+        Draft draft = new Draft(KEY, Homes.NONE, 0, true, (name, to) -> {
             to.send(NodeClient.words("RPUSH", name, "first"));
             to.send(NodeClient.words("DEL", name));
             to.send(NodeClient.words("RPUSH", name, "second"));

@@ -29,6 +29,7 @@ import dev.torc.proxy.topology.WatchedManagers;
 import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.topology.RuleChange;
 import dev.torc.topology.Timing;
 import dev.torc.topology.operator.Resizing;
 import java.io.IOException;
@@ -308,14 +309,13 @@ class PlacementRulesTest {
                 .filter(shard -> shard != pivot)
                 .toArray()[1];
         int stopped = cluster.members(last).getFirst();
-        String stoppedShard = cluster.topology().shards().get(last).id();
         try (RespConnection asker = primary(pivot);
                 RespConnection canceller = primary(pivot)) {
             cluster.node(stopped).kill();
             asker.send("TORC PLACEMENT ADD 0 PREFIX cache:\r\n");
             TestCluster.await("keys of the running shard have moved")
-                    .until(() -> cluster.topology().moves().stream()
-                            .anyMatch(move -> move.from().equals(stoppedShard)));
+                    .until(() -> cluster.topology().ruleChange() instanceof RuleChange change
+                            && !change.switched().isEmpty());
             canceller.expect("TORC", "PLACEMENT", "CANCEL");
             assertThat(asker.read().text()).contains("cancelled");
         }
