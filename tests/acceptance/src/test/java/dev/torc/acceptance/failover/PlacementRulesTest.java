@@ -13,6 +13,7 @@ import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.proxy.ProxyServer;
@@ -185,6 +186,7 @@ class PlacementRulesTest {
         return output.toString();
     }
 
+    @Nightly
     @Test
     void rulesOutlastAFailoverAndMoveWithTheirHomeSlot() throws Exception {
         try (TestCluster started = TestCluster.calm(home, 1, 1)) {
