@@ -26,8 +26,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes commands as they are admitted, so a blocking command counts even if it finds nothing. One
- * per event loop.
+ * Observes commands as they are admitted, so a blocking command counts even if it finds nothing. One per event loop.
  *
  * <p>A script is routed by its first key. Each key that it goes on to use is therefore recorded together with that one,
  * and the script's other keys need not be remembered. A script without keys is routed by the rule for the empty name,
@@ -74,8 +73,7 @@ public final class CombinationChecks {
     /** Returns the check for the commands of scripts. */
     public static AdmissionCheck inScripts(Call call) {
         CombinationChecks checks = call.states().get(KEY);
-        return checks.observing(
-                spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::checkInScript);
+        return checks.observing(spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::checkInScript);
     }
 
     private AdmissionCheck observing(Predicate<CommandSpec> applies, LongFunction<Verdict> observer) {

@@ -32,8 +32,8 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
     public static final NamePattern ALL = prefix("");
     public static final NamePattern IDENTIFIERS = new NamePattern(Kind.IDENTIFIER, "");
 
-    /** Control characters and a digit after a name are a separator and a variant, rather than a binary identifier. */
-    private static final Pattern CONTROL_SUFFIX = Pattern.compile("(?<=[ -~])[\\x00-\\x1F]{1,2}\\d\\z");
+    /** One digit after a word or after control characters numbers a few variants of a name, and is no identifier. */
+    private static final Pattern VARIANT = Pattern.compile("((?<=[ -~])[\\x00-\\x1F]{1,2}|(?<=[g-zG-Z]))\\d\\z");
 
     private static final Pattern SHELL_WORD = Pattern.compile("\\w[\\w.:/@%+-]*");
     private static final Comparator<NamePattern> ORDER =
@@ -56,7 +56,7 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
         if (beginsWithIdentifier(bytes(name), name.length())) {
             return IDENTIFIERS;
         }
-        String words = CONTROL_SUFFIX.matcher(name).replaceFirst("");
+        String words = VARIANT.matcher(name).replaceFirst("");
         Prefix prefix = new PrefixReader().prefixOf(0, bytes(words));
         if (name.length() <= MAX_BYTES && !hasIdentifier(words)) {
             return key(name);

@@ -63,7 +63,11 @@ public final class Refusals {
         add(refused, 1);
         if (server.nanoTime() - nextLogNs >= 0) {
             nextLogNs = server.nanoTime() + LOG_PERIOD_NS;
-            server.log().warn("CROSSSLOT for {}. To keep its keys on one shard, run: {}", refused.origin(), refused.remedy());
+            server.log()
+                    .warn(
+                            "CROSSSLOT for {}. To keep its keys on one shard, run: {}",
+                            refused.origin(),
+                            refused.remedy());
         }
     }
 

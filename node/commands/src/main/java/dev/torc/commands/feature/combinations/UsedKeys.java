@@ -76,7 +76,8 @@ final class UsedKeys {
     }
 
     Combination toCombination(int db, Need need, String command, Client client) {
-        Combination all = new Combination(db, need, count == 0 ? List.of(NamePattern.ALL) : List.of(), command, describe(client));
+        Combination all =
+                new Combination(db, need, count == 0 ? List.of(NamePattern.ALL) : List.of(), command, describe(client));
         for (int from = 0; from < count; from += MAX_PATTERNS) {
             List<NamePattern> more = new ArrayList<>();
             for (int i = from; i < Math.min(count, from + MAX_PATTERNS); i++) {

@@ -53,6 +53,7 @@ class CombinationsTest {
             BRPOP queue:high queue:low 1                                 | ONE_SHARD [queue:high, queue:low]
             RENAME session:17 session:18                                 | ONE_SHARD [session:*]
             MULTI; SMOVE a b x; EXEC                                     | ONE_SHARD [a, b]
+            RENAME test1 test2                                           | ONE_SHARD [test1, test2]
             XREAD STREAMS a b 0 0                                        | ONE_SHARD [a, b]
             EVAL return 2 a b                                            | ONE_SHARD [a, b]
             EVAL redis.call('GET','job:17') 1 jobs                       | ONE_SHARD [job:*, jobs]
