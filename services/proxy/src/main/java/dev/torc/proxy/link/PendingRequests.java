@@ -68,7 +68,7 @@ public final class PendingRequests {
     }
 
     /** Returns the first request's command or subcommand, or null if it is unknown. */
-    public @Nullable CommandSpec firstCommand(CommandTable commands) {
+    public @Nullable CommandSpec firstCommand(CommandTable<?> commands) {
         String[] lines =
                 Memory.toLatin1(bytes.first(), Math.min(length(0), NAMES_BYTES)).split("\r\n", -1);
         CommandSpec spec = commands.lookup(lines[2]);
