@@ -110,7 +110,8 @@ final class RuleDerivation {
 
     private void keepHashTagsTogether() {
         List<Combination> left = new ArrayList<>(having(Need.ONE_SLOT));
-        for (List<Combination> torn; !(torn = left.stream().filter(this::isTorn).toList()).isEmpty(); ) {
+        while (left.stream().anyMatch(this::isTorn)) {
+            List<Combination> torn = left.stream().filter(this::isTorn).toList();
             torn.forEach(this::cover);
             left.removeAll(torn);
         }

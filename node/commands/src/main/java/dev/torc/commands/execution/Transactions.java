@@ -15,6 +15,7 @@ import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.blocking.WatchedKeys;
+import dev.torc.commands.feature.combinations.CombinationChecks;
 import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
@@ -47,6 +48,7 @@ public final class Transactions {
     private final Admission admission;
     private final TransactionPlan plan;
     private final Reservations reservations;
+    private final AdmissionCheck combinations;
     private final Ending exec = this::exec;
     private boolean isRunningPart;
 
@@ -62,6 +64,7 @@ public final class Transactions {
         this.execution = execution;
         this.plan = new TransactionPlan(call);
         this.reservations = Reservations.of(server);
+        this.combinations = CombinationChecks.ofCommands(call);
         call.states().set(KEY, this);
     }
 
@@ -402,6 +405,9 @@ public final class Transactions {
         pointAt(client, request, nowMs);
         if (isRunningPart) {
             admission.assumeAdmitted();
+            if (registry.isScript(call.spec())) { // notes the first key, with which the script's others are reported
+                combinations.check(call, KeptRequest.keyHash(request), AdmissionCheck.Context.EXEC);
+            }
             return true;
         }
         if (admission.check(KeptRequest.keyHash(request), AdmissionCheck.Context.EXEC)
