@@ -205,7 +205,10 @@ class LimitsTest {
                 hostile.say("MULTI");
                 assertThat(hostile.say(command)).as(command).isEqualTo("+QUEUED ");
                 assertThat(hostile.say("GET own")).isEqualTo("+QUEUED ");
-                assertThat(hostile.say("EXEC")).as(command).startsWith("-EXECABORT").contains("inside MULTI");
+                assertThat(hostile.say("EXEC"))
+                        .as(command)
+                        .startsWith("-EXECABORT")
+                        .contains("inside MULTI");
                 assertThat(other.say("GET own")).as(command).isEqualTo("$5 value ");
             }
             hostile.say("MULTI");

@@ -42,7 +42,11 @@ final class SimulatedPrimary implements AutoCloseable {
 
     /** @param inherited the journal so far */
     SimulatedPrimary(
-            Random random, long nowMs, ClusterView view, List<List<byte[]>> inherited, TransactionRecovery.Primaries links) {
+            Random random,
+            long nowMs,
+            ClusterView view,
+            List<List<byte[]>> inherited,
+            TransactionRecovery.Primaries links) {
         this.random = random;
         this.commands = new CommandFixture(CommandFixture.ALL_COMMANDS, random.nextLong());
         commands.advance(nowMs - commands.nowMs());

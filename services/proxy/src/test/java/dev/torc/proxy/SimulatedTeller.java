@@ -106,10 +106,9 @@ final class SimulatedTeller {
 
     private void send(List<String> commands, Consumer<List<String>> onReplies) {
         for (String command : commands) {
-            socket.send(RespClient.encode(
-                    Arrays.stream(command.split(" ", -1))
-                            .map(word -> word.getBytes(ISO_8859_1))
-                            .toList()));
+            socket.send(RespClient.encode(Arrays.stream(command.split(" ", -1))
+                    .map(word -> word.getBytes(ISO_8859_1))
+                    .toList()));
         }
         awaited = commands.size();
         then = onReplies;
@@ -118,7 +117,8 @@ final class SimulatedTeller {
     private Transfer newTransfer() {
         List<String> accounts = new ArrayList<>(ACCOUNTS);
         Collections.shuffle(accounts, random);
-        Transfer transfer = new Transfer("t" + transfers.size(), List.copyOf(accounts.subList(0, 2 + random.nextInt(2))));
+        Transfer transfer =
+                new Transfer("t" + transfers.size(), List.copyOf(accounts.subList(0, 2 + random.nextInt(2))));
         transfers.add(transfer);
         return transfer;
     }

@@ -96,7 +96,8 @@ class TransactionSimulationTest {
         private final class Proxy {
             final NetworkMemory.Budget budget = new NetworkMemory.Budget(256L << 20);
             final List<SimulatedLoop.Socket> toNodes = new ArrayList<>();
-            final SimulatedLoop loop = new SimulatedLoop(random, (address, socket) -> connect(address.getPort(), socket));
+            final SimulatedLoop loop =
+                    new SimulatedLoop(random, (address, socket) -> connect(address.getPort(), socket));
             final ProxyState state = new ProxyState(
                     new ClientSettings(
                             Tenants.open(), 100, 0, 10_000, -1, new LinkSettings(null, null, false, 60_000, 60_000)),
@@ -296,12 +297,11 @@ class TransactionSimulationTest {
                 List<Long> counts = transfer.accounts.stream()
                         .map(account -> SimulatedTeller.sumOf(read(account, transfer.id)))
                         .toList();
-                long expected =
-                        switch (transfer.outcome) {
-                            case DONE -> 1;
-                            case NOT_DONE -> 0;
-                            case UNKNOWN -> Math.min(1, counts.getFirst());
-                        };
+                long expected = switch (transfer.outcome) {
+                    case DONE -> 1;
+                    case NOT_DONE -> 0;
+                    case UNKNOWN -> Math.min(1, counts.getFirst());
+                };
                 assertThat(counts).as("%s, %s", transfer.id, transfer.outcome).containsOnly(expected);
             }
         }

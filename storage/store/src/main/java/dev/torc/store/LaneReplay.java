@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public final class LaneReplay {
     /** First words of the notes on which no change of a key depends. */
-    private static final List<String> INDEPENDENT = 
+    private static final List<String> INDEPENDENT =
             List.of(Notes.HEARD, Notes.PAST, Notes.FUNCTION, Notes.USER, TransactionNotes.WORD);
 
     private static final int WORD_MAX =

@@ -44,9 +44,10 @@ public final class ShardCommands implements AllShards, AutoCloseable {
         this.server = server;
         this.links = new ShardLinks(server, connector);
         this.copies = new HotCopies(server, links);
-        this.recovery = new TransactionRecovery(server, (view, shard, words) -> links.forHints(view, shard)
-                .send(Login.command(words))
-                .thenApply(ShardLink.Answer::line));
+        this.recovery = new TransactionRecovery(
+                server,
+                (view, shard, words) ->
+                        links.forHints(view, shard).send(Login.command(words)).thenApply(ShardLink.Answer::line));
     }
 
     @Override

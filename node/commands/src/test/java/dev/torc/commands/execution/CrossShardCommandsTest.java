@@ -39,8 +39,8 @@ class CrossShardCommandsTest {
         Arrays.fill(owners, Slots.COUNT / 2, Slots.COUNT, (short) 1);
         Node myself = new Node("1", "10.0.0.1", "", 1, 0, "", false);
         Node second = new Node("2", "10.0.0.2", "", 1, 0, "", false);
-        List<Shard> shards =
-                List.of(new Shard("a", shardEpoch, myself, List.of(), true), new Shard("b", 1, second, List.of(), true));
+        List<Shard> shards = List.of(
+                new Shard("a", shardEpoch, myself, List.of(), true), new Shard("b", 1, second, List.of(), true));
         return new ClusterView(shardEpoch, myself, shards, List.of(), owners);
     }
 
@@ -149,7 +149,8 @@ class CrossShardCommandsTest {
     @Test
     void aPreparedPartSurvivesAFullCacheALostPermissionAndAFlushOfScripts() {
         say(other, "ACL SETUSER shop on nopass ~b +multi +exec +set +evalsha +incr");
-        String digest = say(other, "SCRIPT LOAD return(redis.call('INCR',KEYS[1]))").split("\r\n", -1)[1];
+        String digest =
+                say(other, "SCRIPT LOAD return(redis.call('INCR',KEYS[1]))").split("\r\n", -1)[1];
         say(proxy, "AUTH shop x");
         prepare("SET b 1; EVALSHA " + digest + " 1 b");
 
@@ -221,7 +222,8 @@ class CrossShardCommandsTest {
     void aStandaloneServerDropsAPartThatHasComeWithAClustersData() {
         prepare("SET b 1");
         commands.server().cluster(null);
-        TransactionRecovery recovery = new TransactionRecovery(commands.server(), (_, _, _) -> new CompletableFuture<>());
+        TransactionRecovery recovery =
+                new TransactionRecovery(commands.server(), (_, _, _) -> new CompletableFuture<>());
 
         recovery.look();
         commands.advance(2_000);
@@ -235,7 +237,9 @@ class CrossShardCommandsTest {
         say(proxy, "MULTI");
         commands.run(proxy, "SET", "b", "v".repeat(9 << 20));
 
-        assertThat(say(proxy, "TORC PREPARE t.1 3300 0 9000")).startsWith("-EXECABORT").contains("8 MB");
+        assertThat(say(proxy, "TORC PREPARE t.1 3300 0 9000"))
+                .startsWith("-EXECABORT")
+                .contains("8 MB");
         assertThat(say(proxy, "EXISTS b")).isEqualTo(":0\r\n");
     }
 

@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.client.TransactionParts.Part;
@@ -12,7 +13,6 @@ import dev.torc.proxy.link.Request;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Shard;
-import dev.torc.protocol.reply.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -79,7 +79,8 @@ final class CrossShardTransaction {
     }
 
     private boolean isPatient() {
-        return loop.nowNs() - exec.arrivedNs < TimeUnit.MILLISECONDS.toNanos(loop.settings().patienceMs());
+        return loop.nowNs() - exec.arrivedNs
+                < TimeUnit.MILLISECONDS.toNanos(loop.settings().patienceMs());
     }
 
     private void tryAgain(String error) {

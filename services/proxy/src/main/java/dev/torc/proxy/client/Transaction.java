@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transaction of one client, from WATCH or MULTI to EXEC. The proxy queues the commands. If all keys are of one
- * group, it sends them to their node in one piece, so no other client's command comes between them, and no connection is
- * tied up. Otherwise EXEC starts a {@link CrossShardTransaction}, or with the option split-multi a
+ * group, it sends them to their node in one piece, so no other client's command comes between them, and no connection
+ * is tied up. Otherwise EXEC starts a {@link CrossShardTransaction}, or with the option split-multi a
  * {@link SplitTransaction}.
  *
  * <p>A command that Redis would queue gets QUEUED here too, and a refusal shows only at EXEC. Some clients stay inside
@@ -40,7 +40,8 @@ final class Transaction {
     private static final String FOR_WHICH_SHARD =
             "REGION FRESH or WAIT would ask only one shard (expected: outside of MULTI, or beside commands on keys)";
 
-    private static final String NEW_SHARD = "a shard was added since MULTI (expected: commands for all shards outside of MULTI)";
+    private static final String NEW_SHARD =
+            "a shard was added since MULTI (expected: commands for all shards outside of MULTI)";
 
     private final ClientLoop loop;
     private final Client client;
@@ -206,7 +207,9 @@ final class Transaction {
             }
             return KeySplit.isComplete(spec, words) ? null : aborted(spec, "lacks a value");
         }
-        if (route == Route.REFUSED || route == Route.SUBSCRIBE || route == Route.LOCAL && !HARMLESS.contains(spec.name())) {
+        if (route == Route.REFUSED
+                || route == Route.SUBSCRIBE
+                || route == Route.LOCAL && !HARMLESS.contains(spec.name())) {
             return aborted(spec, "inside MULTI (expected: before MULTI)");
         }
         if ((route == Route.ALL || route == Route.SCAN) && placement.shards().size() > 1) {
@@ -282,7 +285,8 @@ final class Transaction {
         request.group = anyGroup;
         request.repliesBefore = count + 1;
         if (watch != null) {
-            request.own = watch.take(Objects.requireNonNull(placement.shard(anyGroup)).primary());
+            request.own =
+                    watch.take(Objects.requireNonNull(placement.shard(anyGroup)).primary());
             request.watched = true;
             unwatch();
         }

@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
@@ -16,7 +17,6 @@ import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import dev.torc.store.hashing.Slots;
-import dev.torc.protocol.reply.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +52,7 @@ final class TransactionParts {
         final Bytes replies;
 
         int count;
+
         @Nullable NodeLink link;
 
         /** Whether the shard may have prepared the part. */

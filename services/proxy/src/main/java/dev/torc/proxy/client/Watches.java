@@ -21,7 +21,8 @@ final class Watches {
 
     /** Returns the connection for a group's keys, or null if none can be opened now. */
     @Nullable NodeLink linkFor(Client client, int group, Shard shard) {
-        NodeLink link = links.computeIfAbsent(shard.primary(), node -> client.links().take(node, client.linkKind()));
+        NodeLink link =
+                links.computeIfAbsent(shard.primary(), node -> client.links().take(node, client.linkKind()));
         if (link != null) {
             NodeAddress before = nodes.put(group, shard.primary());
             isBroken |= before != null && !before.equals(shard.primary());

@@ -169,7 +169,9 @@ class ProxyFrameworksTest {
 
             assertThat(reply.text()).startsWith("EXECABORT");
         }
-        assertThat(transaction(splitting.port(), "SET c 1", "RENAME c d").getLast().text())
+        assertThat(transaction(splitting.port(), "SET c 1", "RENAME c d")
+                        .getLast()
+                        .text())
                 .startsWith("CROSSSLOT");
         assertThat(transaction(splitting.port(), "EXISTS c d").getLast().wire()).isEqualTo("*1\r\n:0\r\n");
     }

@@ -78,8 +78,7 @@ class AiLibrariesTest {
         server = TestedTorc.inThisJvm(home, "search-timeout " + PATIENCE_MS);
         cluster = TestCluster.calm(home, 2, 0, "--search-timeout", PATIENCE_MS);
         LinkSettings links = new LinkSettings(null, null, false, 30_000, 60_000);
-        ClientSettings clients =
-                new ClientSettings(Tenants.open(), 100, 0, 60_000, -1, 0, false, 0, "8.8.0", links);
+        ClientSettings clients = new ClientSettings(Tenants.open(), 100, 0, 60_000, -1, 0, false, 0, "8.8.0", links);
         proxy = new ProxyServer(
                 "test",
                 new ProxySettings(TestCluster.HOST, -1, 0, 0, 0, 1, 64 << 20, null, null, clients),

@@ -60,8 +60,8 @@ class TransactionFaultsTest {
     }
 
     private static ProxyServer proxyTo(TestCluster cluster) throws IOException {
-        ClientSettings clients =
-                new ClientSettings(Tenants.open(), 200, 0, 10_000, -1, new LinkSettings(null, null, false, 2_000, 5_000));
+        ClientSettings clients = new ClientSettings(
+                Tenants.open(), 200, 0, 10_000, -1, new LinkSettings(null, null, false, 2_000, 5_000));
         return new ProxyServer(
                 "test",
                 new ProxySettings(TestCluster.HOST, -1, 0, 0, 0, 1, 64 << 20, null, null, clients),

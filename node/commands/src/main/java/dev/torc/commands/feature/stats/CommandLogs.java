@@ -94,8 +94,6 @@ public final class CommandLogs {
 
     /** Whether the command crossed the network. EXEC does not count, as its commands do. */
     private static boolean isSent(Call call) {
-        return !call.inScript()
-                && !call.spec().isSkipSlowlog()
-                && !call.spec().runsQueued();
+        return !call.inScript() && !call.spec().isSkipSlowlog() && !call.spec().runsQueued();
     }
 }
