@@ -117,7 +117,7 @@ class DeferredRepliesTest {
             writer.say("EXEC");
         }
         writer.say("GET own");
-        Peer invalidating = cluster.asked("(MULTI, )?INVALIDATE TAG t(, EXEC)?");
+        Peer invalidating = cluster.asked("(MULTI, )?INVALIDATE TAG t(, TORC DECIDE .*)?");
         reader.say("GET k");
 
         assertThat(cluster.asked("GET k")).isNotSameAs(invalidating);
