@@ -25,7 +25,7 @@
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it
  *   shared  Dispatcher Route KeyGroups KeySplit CrossSlot ReplicaReads WarmUp SearchTurns
- *   own     Splitter KeyScans
+ *   own     Splitter KeyScans AdminCommands
  *   uses    loop connection requests transactions pubsub tracking local
  *
  * requests: keeps a client's replies in order, and sends a request again where that is safe
@@ -53,6 +53,7 @@
  *
  * memcached: clients that speak memcached's protocol
  *   shared  MemcachedClient MemcachedDispatcher
+ *   own     MemcachedStats
  *   uses    loop connection routing requests local
  *
  * local: commands that the proxy answers itself
@@ -64,7 +65,7 @@
  * statistics: counters, slow requests and the page /metrics
  *   shared  LoopStats SlowRequests
  *   own     ProxyMetrics
- *   uses    loop connection requests
+ *   uses    loop connection routing requests
  * </pre>
  */
 @NullMarked
