@@ -185,12 +185,17 @@ final class CrossShardTransaction {
             Part decider = parts.getLast();
             isDeciding = true;
             endMulti("DECIDE", decider, participants, this::lostDecision, (reply, length) -> {
-                if (isAccepted(reply, length)) {
-                    keepReplies(decider, reply, length);
-                    unfinished = parts.size();
-                    participants.forEach(part -> finish(part, true, exec.arrivedNs));
-                    finished();
+                if (!isAccepted(reply, length)) {
+                    return;
                 }
+                if (Memory.getByte(reply) != '*') { // another attempt would get the same
+                    abandon("a node answered a transaction with something other than its replies");
+                    return;
+                }
+                keepReplies(decider, reply, length);
+                unfinished = parts.size();
+                participants.forEach(part -> finish(part, true, exec.arrivedNs));
+                finished();
             });
         }
 
@@ -247,10 +252,15 @@ final class CrossShardTransaction {
             if (fate == Request.Fate.NOT_EXECUTED || exec.readOnly) {
                 lostUndecided(fate, why);
             } else {
-                parts.forEach(this::disconnect);
-                plan.release();
-                giveUp(why);
+                abandon(why);
             }
+        }
+
+        /** Leaves the outcome to the shards. */
+        private void abandon(String why) {
+            parts.forEach(this::disconnect);
+            plan.release();
+            giveUp(why);
         }
 
         /** Frees the keys of the prepared parts. Other connections may be inside MULTI, or watch keys. */
