@@ -25,10 +25,6 @@ final class SecondShard {
     @Option(names = "--force", description = "split the only shard even if little would spread")
     private boolean isForced;
 
-    @Option(names = "--ask", hidden = true)
-    @SuppressWarnings("UnusedVariable") // released, and now the default
-    private boolean asks;
-
     static boolean isNext(ClusterReport report) {
         return report.topology().shards().size() == 1;
     }

@@ -24,7 +24,7 @@ public final class RightsProbe {
     private static final String INVALIDATE_TAG = "INVALIDATE TAG key";
     private static final String INVALIDATE_MATCH = "INVALIDATE MATCH key";
 
-    /** A cluster queues no INVALIDATE, whatever the user's rights. Commands with the same categories stand in. */
+    /** A node of 1.2.0 queues no INVALIDATE, whatever the permissions. Commands of its categories stand in. */
     private static final Map<String, String> STAND_INS = Map.of(INVALIDATE_TAG, UNLINK, INVALIDATE_MATCH, RESTORE);
 
     private static final List<String> READS = List.of("TYPE key", "SCAN 0");
