@@ -1,6 +1,7 @@
 package dev.torc.app.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.torc.app.console.Browser;
 import dev.torc.app.logging.LogProvider;
@@ -15,6 +16,7 @@ import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.topology.Node;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +33,8 @@ class ConsoleHealthTest {
                 Supervisor first = new Supervisor("manager-1", parts.manager(1, true), _ -> {});
                 Supervisor second = new Supervisor("manager-2", parts.manager(2, true), _ -> {});
                 Supervisor _ = new Supervisor("manager-3", parts.manager(3, true), _ -> {});
-                Supervisor _ = new Supervisor("node-1", parts.node(1, true), _ -> {});
-                Supervisor _ = new Supervisor("node-2", parts.node(2, true), _ -> {});
+                Supervisor one = new Supervisor("node-1", parts.node(1, true), _ -> {});
+                Supervisor other = new Supervisor("node-2", parts.node(2, true), _ -> {});
                 ClusterObserver observer = ManagerAccess.observe(plan)) {
             first.awaitStart();
             Node primary = TryClusterTest.awaitComplete(observer);
@@ -64,6 +66,15 @@ class ConsoleHealthTest {
                         .as("the menu stays open while its shard's state changes")
                         .isEqualTo(true);
                 browser.awaitText(".advice.warm", "Manager 127.0.0.1:" + (plan.port() + TryPlan.MANAGER_DISTANCE));
+
+                (primary.port() == plan.port() ? other : one).stop();
+                browser.open("http://127.0.0.1:" + server.port() + "/#/shell");
+                await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                    browser.type(".prompt", "SLOWLOG LEN");
+                    browser.evaluate("document.querySelector('.console-line').requestSubmit()");
+                    assertThat(browser.texts(".log")).contains("Unavailable, and so left out: 127.0.0.1:");
+                });
+                browser.open("http://127.0.0.1:" + server.port() + "/#/overview");
 
                 second.stop();
                 browser.awaitText(".advice.bad", "The managers do not answer");

@@ -59,9 +59,7 @@ class ConsolePageTest {
     private static TryCluster cluster;
     private static ConsoleServer console;
     private static Cluster owners;
-    private static int opened;
-
-    private Browser browser;
+    private static Browser browser;
 
     @BeforeAll
     static void start() throws Exception {
@@ -74,6 +72,7 @@ class ConsolePageTest {
             TryClusterTest.awaitComplete(observer);
         }
         console = consoleOf(node);
+        browser = new Browser(directory.resolve("profile"));
     }
 
     private static ConsoleServer consoleOf(String node) throws IOException {
@@ -91,7 +90,10 @@ class ConsolePageTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
+        if (browser != null) {
+            browser.close();
+        }
         if (console != null) {
             console.close();
         }
@@ -101,16 +103,16 @@ class ConsolePageTest {
     }
 
     @BeforeEach
-    void open() throws Exception {
-        browser = new Browser(directory.resolve("profile-" + opened++));
+    void forgetTheLastVisit() throws Exception {
+        Consoles.open(browser, Consoles.url(console) + "icon.svg", "", "svg");
+        browser.evaluate("sessionStorage.clear(); localStorage.clear()");
+        browser.send("Network.clearBrowserCookies", Map.of());
+        browser.problems().clear();
     }
 
     @AfterEach
-    void close() throws IOException {
-        if (browser != null) {
-            browser.close();
-            assertThat(browser.problems()).as("what the page threw").isEmpty();
-        }
+    void thePageThrewNothing() {
+        assertThat(browser.problems()).isEmpty();
     }
 
     private static String page(String place) {
@@ -262,7 +264,17 @@ class ConsolePageTest {
         assertThat(typed("TIME", false)).contains("not to the 3 other nodes");
         assertThat(typed("FUNCTION LOAD \"#!lua name=lib\\nredis.register_function('f', function() end)\"", false))
                 .startsWith("\"lib\"");
-        assertThat(typed("FUNCTION DELETE lib", false)).startsWith("OK");
+        assertThat(typed("FUNCTION DELETE lib", false)).startsWith("OK").doesNotContain("not to");
+        assertThat(typed("ACL SETUSER everywhere", true)).startsWith("OK").doesNotContain("not to");
+    }
+
+    @Test
+    void aConsoleThatAsksAReplicaOffersAllChanges() throws Exception {
+        Node replica = owners.now().replicas(primaryOf("any")).getFirst();
+        try (ConsoleServer ofReplica = consoleOf(replica.address())) {
+            Consoles.open(browser, Consoles.url(ofReplica), "keys", ".search input");
+            assertThat(browser.texts("main button")).contains("Invalidate a tag");
+        }
     }
 
     /** Runs a command on the command line, and returns what is printed. */

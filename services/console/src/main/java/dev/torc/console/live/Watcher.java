@@ -155,6 +155,22 @@ public final class Watcher implements AutoCloseable {
                 .orElse(null);
     }
 
+    /**
+     * Returns the addresses of the shards' other nodes, including failed ones, which CLUSTER SLOTS omits. Returns none
+     * if the console cannot watch the cluster.
+     */
+    public List<String> nodesExcept(List<String> addresses) {
+        try {
+            View view = view();
+            return view.members.inShards().stream()
+                    .map(member -> member.node().address())
+                    .filter(address -> !view.members.isBehindProxy() && !addresses.contains(address))
+                    .toList();
+        } catch (Problem _) {
+            return List.of();
+        }
+    }
+
     /** Returns the replicas that answer of a server without a cluster, or none if the console cannot watch it. */
     public List<Node> replicasOfServer() {
         try {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A command without a key, and the nodes that its {@code request_policy} tip sends it to. */
@@ -16,20 +17,38 @@ record Broadcast(CommandTable.Info info, List<Node> nodes) {
     /** The values of {@code response_policy} whose replies can be merged. Without the tip, they are concatenated. */
     private static final Set<String> MERGED = Set.of("", "all_succeeded", "one_succeeded", "agg_sum");
 
+    /** Matches the commands whose effect a Torc node passes on to the whole cluster. */
+    private static final Pattern PASSED_ON = Pattern.compile(
+            "acl\\|(set|del)user|(function|invalidate|shield)\\|.*|torc\\|(config|placement)|ft\\..*|s?publish");
+
     /** Chooses only the first primary if the command has no tip, or if its replies cannot be merged. */
     static Broadcast of(CommandTable.Info info, SlotMap map) {
-        String policy = MERGED.contains(info.tip("response_policy")) ? info.tip("request_policy") : "";
         return new Broadcast(
                 info,
-                switch (policy) {
+                switch (policyOf(info)) {
                     case "all_shards" -> map.primaries();
                     case "all_nodes" -> allNodes(map);
                     default -> List.of(map.primaries().getFirst());
                 });
     }
 
+    /** Returns how many nodes are unaffected because the command was sent to only one. */
+    int otherNodes(SlotMap map) {
+        boolean reachesAll = isFor("all_shards") || PASSED_ON.matcher(info.name()).matches();
+        return reachesAll ? 0 : allNodes(map).size() - nodes.size();
+    }
+
+    /** Whether the command is sent as the given {@code request_policy} says. */
+    boolean isFor(String policy) {
+        return policyOf(info).equals(policy);
+    }
+
+    private static String policyOf(CommandTable.Info info) {
+        return MERGED.contains(info.tip("response_policy")) ? info.tip("request_policy") : "";
+    }
+
     /** Returns the primaries, and then their replicas. */
-    static List<Node> allNodes(SlotMap map) {
+    private static List<Node> allNodes(SlotMap map) {
         return Stream.concat(
                         map.primaries().stream(),
                         map.primaries().stream().flatMap(primary -> map.replicas(primary).stream()))

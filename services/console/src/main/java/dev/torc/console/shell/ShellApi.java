@@ -82,10 +82,13 @@ public final class ShellApi {
             } else {
                 SlotMap map = commands.owners();
                 broadcast = Broadcast.of(info, map);
-                data.put("nodes", broadcast.nodes().stream().map(Node::address).toList());
-                data.put(
-                        "otherNodes",
-                        Broadcast.allNodes(map).size() - broadcast.nodes().size());
+                List<String> reached =
+                        broadcast.nodes().stream().map(Node::address).toList();
+                data.put("nodes", reached);
+                data.put("otherNodes", broadcast.otherNodes(map));
+                if (map.isCluster() && broadcast.isFor("all_nodes")) {
+                    data.put("missedNodes", watcher.nodesExcept(reached));
+                }
             }
             for (Node node : broadcast.nodes()) {
                 LocalOnly.check(user, node, info, words);

@@ -63,12 +63,17 @@ public final class RightsProbe {
                 queued.size() > 1 ? queued.subList(1, queued.size()) : withoutQueue(user, name, lines.size());
         // A user who may not even read the made-up key has key patterns, and may well change the keys that match them.
         boolean hasPatterns = key == null && isAboutKey(replies.getFirst());
+        // A cluster's replica redirects writes with a key. Its READONLY for those without one says nothing of the user.
+        boolean redirects = false;
+        for (RespValue reply : replies) {
+            redirects |= isError(reply, "MOVED ");
+        }
         List<String> allowed = new ArrayList<>(queued.getFirst().isError() ? List.of() : List.of("MULTI"));
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             RespValue reply = replies.get(
                     isNeverQueued(replies.get(i)) ? lines.indexOf(STAND_INS.getOrDefault(line, UNLINK)) : i);
-            if (!isRefused(reply) || hasPatterns && isAboutKey(reply)) {
+            if (!isRefused(reply, redirects) || hasPatterns && isAboutKey(reply)) {
                 allowed.add(line.equals(INVALIDATE_MATCH) ? "INVALIDATE MATCH" : line.split(" ", 2)[0]);
             }
         }
@@ -97,8 +102,12 @@ public final class RightsProbe {
                 .toArray());
     }
 
-    private static boolean isRefused(RespValue reply) throws IOException {
-        return reply.isError() && reply.text().matches("(?s)(NOPERM|READONLY|ERR unknown).*");
+    private static boolean isRefused(RespValue reply, boolean redirects) throws IOException {
+        return isError(reply, "NOPERM") || isError(reply, "ERR unknown") || !redirects && isError(reply, "READONLY");
+    }
+
+    private static boolean isError(RespValue reply, String start) throws IOException {
+        return reply.isError() && reply.text().startsWith(start);
     }
 
     private static boolean isNeverQueued(RespValue reply) throws IOException {
@@ -107,8 +116,6 @@ public final class RightsProbe {
 
     /** Whether a reply denies a key, as opposed to the command. */
     public static boolean isAboutKey(RespValue reply) throws IOException {
-        return reply.isError()
-                && reply.text().startsWith("NOPERM")
-                && reply.text().contains("to access");
+        return isError(reply, "NOPERM") && reply.text().contains("to access");
     }
 }

@@ -8,9 +8,12 @@ const LINES_MAX = 200;
 const DANGEROUS = /^(flushall|flushdb|shutdown|debug|config (set|rewrite)|acl (setuser|deluser)|invalidate (all|match)|swapdb|keys|script flush|function flush)\b/i;
 
 /** Says which of a cluster's nodes a command without a key was sent to. */
-function reach({nodes, otherNodes}) {
-  return nodes && (nodes.length > 1 ? `Sent to ${plural(nodes.length, 'node')}: ${nodes.join(', ')}`
-      : otherNodes > 0 && `Sent only to ${nodes[0]}, not to the ${plural(otherNodes, 'other node')}`);
+function reach({nodes, otherNodes, missedNodes = []}) {
+  if (otherNodes > 0) {
+    return `Sent only to ${nodes[0]}, not to the ${plural(otherNodes, 'other node')}`;
+  }
+  const missed = missedNodes.length > 0 ? `. Unavailable, and so left out: ${missedNodes.join(', ')}` : '';
+  return (nodes?.length > 1 || missed) && `Sent to ${plural(nodes.length, 'node')}: ${nodes.join(', ')}${missed}`;
 }
 
 export function shell(page, session) {
