@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Set;
 
 /** Replaces a configuration file, which has passwords and must be whole after a crash. */
@@ -25,7 +26,8 @@ final class FileRewrite {
 
     /**
      * Writes a new file and gives it the name. A file that is mounted into a container cannot be renamed over, nor one
-     * in a folder that is not this user's: such a file is written in place.
+     * in a folder that is not this user's: such a file is written in place. The file keeps its group, but other users
+     * lose their access, unless this user may not change its permissions.
      *
      * @param text one byte a character
      */
@@ -35,13 +37,13 @@ final class FileRewrite {
                 file.getFileName() + "." + ProcessHandle.current().pid() + ".tmp");
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         PosixFileAttributes old = Files.exists(file) ? Files.readAttributes(file, PosixFileAttributes.class) : null;
-        Set<PosixFilePermission> permissions = old == null ? Set.of(OWNER_READ, OWNER_WRITE) : old.permissions();
+        Set<PosixFilePermission> permissions = old == null ? Set.of(OWNER_READ, OWNER_WRITE) : withoutOthers(old);
         if (!permissions.contains(OWNER_WRITE) && !Files.isWritable(file)) {
             throw new AccessDeniedException(file.toString());
         }
         WholeFile.Content content = out -> {
             if (old != null) {
-                copyRights(old, temporary);
+                copyRights(old, permissions, temporary);
             }
             out.write(bytes);
         };
@@ -53,6 +55,7 @@ final class FileRewrite {
             if (!Files.isRegularFile(file) || !Files.isWritable(file)) {
                 throw e;
             }
+            restrict(file, permissions);
             writeInPlace(file, bytes);
         } catch (IOException e) {
             Files.deleteIfExists(temporary);
@@ -60,11 +63,25 @@ final class FileRewrite {
         }
     }
 
+    private static Set<PosixFilePermission> withoutOthers(PosixFileAttributes old) {
+        Set<PosixFilePermission> permissions = new HashSet<>(old.permissions());
+        permissions.removeAll(PosixFilePermissions.fromString("------rwx"));
+        return permissions;
+    }
+
+    private static void restrict(Path file, Set<PosixFilePermission> permissions) throws IOException {
+        try {
+            Files.setPosixFilePermissions(file, permissions);
+        } catch (FileSystemException e) {
+            // Only the owner may, and that user has chosen to let this one write.
+        }
+    }
+
     /** Gives a new file the old one's group, and the permissions that the umask has taken from it. */
-    private static void copyRights(PosixFileAttributes old, Path to) throws IOException {
+    private static void copyRights(PosixFileAttributes old, Set<PosixFilePermission> permissions, Path to) throws IOException {
         try {
             Files.setAttribute(to, "posix:group", old.group());
-            Files.setPosixFilePermissions(to, old.permissions());
+            Files.setPosixFilePermissions(to, permissions);
         } catch (FileSystemException e) {
             // This user is not in that group, or the file system has no such rights. The umask stays in force.
         }

@@ -9,6 +9,7 @@ import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,7 @@ final class RunningProcess extends JvmProcess {
                         "aclfile " + usersFile() + " is missing, and a start needs it (ACL SAVE writes it)");
             }
             requireReadable(users);
-            FileRewrite.replace(file, server.state().settings().rewrite(text, users, this::asListed));
+            replace(file, server.state().settings().rewrite(text, users, this::asListed));
             return null;
         } catch (IOException e) {
             return rewriteFailed(String.valueOf(e.getMessage()));
@@ -125,7 +126,14 @@ final class RunningProcess extends JvmProcess {
     @Override
     public void writeUsers(String text) throws IOException {
         requireReadable(text.lines().toList());
-        FileRewrite.replace(usersFile(), text);
+        replace(usersFile(), text);
+    }
+
+    private void replace(Path file, String text) throws IOException {
+        FileRewrite.replace(file, text);
+        if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+            server.state().log().warn("All users can read the passwords in {}. Its owner should run chmod o=", file);
+        }
     }
 
     @Override

@@ -13,6 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunningProcessTest {
     /** How the JDK represents a path with characters that the locale does not have. */
@@ -81,12 +83,15 @@ class RunningProcessTest {
         }
     }
 
-    @Test
-    void theUmaskDoesNotNarrowThePermissionsOfARewrittenFile() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRewrittenFileStaysOpenToItsGroupButNotToOthers(boolean isInPlace) throws IOException {
         Path file = Files.writeString(directory.resolve("torc.conf"), "port 7000\n");
-        Set<PosixFilePermission> wide = PosixFilePermissions.fromString("rw-rw-rw-");
-        Files.setPosixFilePermissions(file, wide);
-        FileRewrite.replace(file, "port 7001\n");
-        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(wide);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
+        if (isInPlace) {
+            Files.createDirectory(directory.resolve("torc.conf." + ProcessHandle.current().pid() + ".tmp"));
+        }
+        FileRewrite.replace(file, "requirepass secret\n");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-rw----"));
     }
 }
