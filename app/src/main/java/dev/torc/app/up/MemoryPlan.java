@@ -20,6 +20,11 @@ record MemoryPlan(UpOptions options) {
     private static final long NODE_HEAP_BYTES_MAX = 512 * MB;
     private static final long PROXY_BYTES_MIN = 64 * MB;
 
+    /** What a separate proxy adds to the machine: a JVM, and the heap that two processes need beyond one's. */
+    private static final long PROXY_JVM_BYTES = 80 * MB;
+
+    private static final long PROXY_HEAP_BYTES = 32 * MB;
+
     private static final long MIN_MEMORY_BYTES = 900 * MB;
 
     /** Up to this size, the node's buffers and young generation have their minimum. */
@@ -30,8 +35,8 @@ record MemoryPlan(UpOptions options) {
     /** Returns what the launcher cannot choose, because it does not know {@code --memory}. */
     String javaOptions(Part part) {
         long heapBytes = heapBytes();
-        if (!options.proxyNeeds().hostsSessions()) {
-            heapBytes = part == Part.PROXY ? heapBytes / 2 : heapBytes / 4 * 3;
+        if (hasSeparateProxy()) {
+            heapBytes = (heapBytes + PROXY_HEAP_BYTES) * (part == Part.PROXY ? 2 : 3) / 5;
         }
         return "-Xmx" + heapBytes / MB + "m" + (memoryBytes() <= SMALL_MEMORY_BYTES ? " -Xmn8m" : "");
     }
@@ -65,9 +70,14 @@ record MemoryPlan(UpOptions options) {
 
     private long reservedBytes(Settings settings) {
         return JVMS_BYTES
+                + (hasSeparateProxy() ? PROXY_JVM_BYTES + PROXY_HEAP_BYTES : 0)
                 + proxyShareBytes()
                 + settings.network.networkMemory.longValue()
                 + 2 * settings.replication.backlogSize.longValue();
+    }
+
+    private boolean hasSeparateProxy() {
+        return !options.proxyNeeds().hostsSessions();
     }
 
     private long youngBytes() {
