@@ -16,6 +16,7 @@ import dev.torc.commands.feature.scripting.ScriptCache;
 import dev.torc.commands.feature.tracking.ClientTracking;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.ErrorKind;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -33,6 +35,8 @@ final class ForwardedReads {
     private static final byte[] FAILED = {};
     private static final Set<String> STATELESS = Set.of("ping", "echo", "time");
     private static final int ERROR_BYTES = 200;
+    private static final Pattern REFUSED_WRITE =
+            Pattern.compile("(?m)^-ERR .{0,200}(from read-only scripts|using \\*_ro command)");
 
     private final Call call;
 
@@ -49,7 +53,7 @@ final class ForwardedReads {
         return spec.isReadonly() || isScript(spec) || STATELESS.contains(spec.fullName());
     }
 
-    private static boolean isScript(CommandSpec spec) {
+    static boolean isScript(CommandSpec spec) {
         return spec.group().equals("scripting") && spec.concernsKeys();
     }
 
@@ -60,8 +64,18 @@ final class ForwardedReads {
         if (wait == null) {
             return begin(client);
         }
+        if (wait.interruption() instanceof Wait.Interruption interruption) { // by CLIENT UNBLOCK
+            switch (interruption) {
+                case ERROR -> call.reply().error(Errors.UNBLOCKED);
+                case TIMEOUT -> call.reply().nullArray();
+            }
+            return true;
+        }
         byte[] reply = wait.awaitAnswer();
         if (reply == null) {
+            if (wait.interruption() != null) { // it came before the command was postponed again
+                wait.wake();
+            }
             return true;
         }
         if (!isFinal(reply)) {
@@ -96,14 +110,23 @@ final class ForwardedReads {
             commands.add(RespClient.encode(List.of(ascii("EXEC"))));
         }
         var session = new PrimaryRead.Session(client.user(), client.db(), client.protocol());
-        CompletableFuture<byte[]> reply = call.server()
-                .replication()
-                .askPrimary(new PrimaryRead(session, commands, call.spec().isBlocking()));
+        boolean mayBlock = mayBlock();
+        CompletableFuture<byte[]> reply =
+                call.server().replication().askPrimary(new PrimaryRead(session, commands, mayBlock));
         Wait<byte[]> wait =
                 Wait.<byte[]>begin(client, LeasedReads.FORWARDED).endOnHangUp().postpone();
+        if (mayBlock) {
+            wait.blockingWithChecks();
+        }
         wait.onCancel(() -> reply.cancel(true));
         var _ = reply.whenComplete((bytes, _) -> wait.answer(Objects.requireNonNullElse(bytes, FAILED)));
         return true;
+    }
+
+    /** XREAD is the only read that blocks, and only with its option. */
+    private boolean mayBlock() {
+        return call.spec().isBlocking()
+                && IntStream.range(1, call.keys().position(0)).anyMatch(i -> call.is(i, "block"));
     }
 
     /** Points the call at each command of the open transaction in turn, or leaves it at a single command. */
@@ -136,15 +159,27 @@ final class ForwardedReads {
         return RespClient.encode(words);
     }
 
-    /** A script that turns out to write belongs at the primary, like any write. */
+    /** A script that turns out to write belongs at the primary, like any write. So does its transaction. */
     private boolean isFinal(byte[] reply) {
-        if (reply.length == 0 || reply[0] != '-') {
-            return reply.length > 0;
+        if (reply.length == 0) {
+            return false;
+        }
+        if (reply[0] != '-') {
+            return call.client().transaction() == null || !(mayWrite() && refusesWrite(reply));
         }
         String error = new String(reply, 1, Math.min(reply.length - 1, ERROR_BYTES), StandardCharsets.ISO_8859_1);
-        boolean wouldWrite = error.contains("from read-only scripts") || error.contains("using *_ro command");
-        return !ErrorKind.of(error).isHiddenByProxy()
-                && (!wouldWrite || call.spec().isReadonly());
+        return !ErrorKind.of(error).isHiddenByProxy() && !(mayWrite() && refusesWrite(reply));
+    }
+
+    private boolean mayWrite() {
+        List<CommandSpec> specs = new ArrayList<>();
+        forEachCommand(() -> specs.add(call.spec()));
+        return specs.stream().anyMatch(spec -> isScript(spec) && !spec.isReadonly());
+    }
+
+    /** A value that looks like such an error only causes a redirect. */
+    private static boolean refusesWrite(byte[] reply) {
+        return REFUSED_WRITE.matcher(new String(reply, StandardCharsets.ISO_8859_1)).find();
     }
 
     /** The reply may be older than a change that this replica has already announced. */

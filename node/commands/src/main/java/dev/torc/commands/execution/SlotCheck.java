@@ -14,6 +14,7 @@ import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.cluster.KeyspaceReads;
 import dev.torc.commands.feature.cluster.LeasedReads;
+import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
@@ -21,6 +22,7 @@ import dev.torc.settings.ClusterSettings;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +199,7 @@ final class SlotCheck implements AdmissionCheck {
         Homes homes = call.keyspace().homes();
         int db = call.db();
         if (!homes.hasRules(db)) {
-            return Verdict.RUN;
+            return locateOnAnyShard(view);
         }
         int arguments = call.spec().group().equals("scripting") ? call.count() - Homes.SCRIPT_ARGUMENTS : 0;
         int slot = homes.ofScript(
@@ -205,7 +207,20 @@ final class SlotCheck implements AdmissionCheck {
                 arguments,
                 i -> homes.ofRule(
                         db, call.address(Homes.SCRIPT_ARGUMENTS + i), call.length(Homes.SCRIPT_ARGUMENTS + i)));
-        return slot == Homes.NO_SLOT ? Verdict.RUN : locateSlot(view, slot);
+        return slot == Homes.NO_SLOT ? locateOnAnyShard(view) : locateSlot(view, slot);
+    }
+
+    /** A replica with local reads runs no script, so it leaves even one that names no key to its primary. */
+    private Verdict locateOnAnyShard(ClusterView view) {
+        if (view.isPrimary()
+                || !call.client().readOnly()
+                || !ForwardedReads.isScript(call.spec())
+                || !LocalReads.of(call.server()).isOnFor(call.client())
+                || !(view.myShard() instanceof ClusterView.Shard shard)) {
+            return Verdict.RUN;
+        }
+        List<ClusterView.SlotRange> slots = view.slots(view.shards().indexOf(shard));
+        return slots.isEmpty() ? Verdict.RUN : locateSlot(view, slots.getFirst().first());
     }
 
     /** Whether one of the call's keys is in a slot that is changing its owner. */

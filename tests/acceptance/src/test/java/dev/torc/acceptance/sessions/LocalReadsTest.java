@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -446,6 +447,39 @@ class LocalReadsTest {
         assertThat(say(replica, "MULTI; HLEN t; SELECT 0; EXEC; HLEN t"))
                 .contains("-MOVED ")
                 .endsWith(":1");
+    }
+
+    @Test
+    void aReplicaFetchesAScriptThatNamesNoKey() {
+        say(primary, "SET unnamed v");
+
+        assertThat(replica.call("EVAL_RO", "return redis.call('get', 'unnamed')", "0")
+                        .text())
+                .isEqualTo("v");
+    }
+
+    @Test
+    void aTransactionWhoseScriptWritesIsRedirectedAsAWhole() {
+        say(primary, "SET kept v");
+        say(replica, "MULTI; GET kept");
+        replica.expect("EVAL", "return redis.call('del', KEYS[1])", "1", "kept");
+
+        assertThat(say(replica, "EXEC; GET kept")).startsWith("-MOVED ").endsWith("$1 v");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TIMEOUT, *-1", "ERROR, -UNBLOCKED"})
+    void aFetchedBlockingReadIsCountedAndCanBeUnblocked(String reason, String reply) throws IOException {
+        try (RespConnection operator = connect(cluster.replica().node().port())) {
+            String id = replica.call("CLIENT", "ID").text();
+            post(replica, "XREAD BLOCK 0 STREAMS empty $");
+            await().until(() -> info(operator, "clients", "blocked_clients:") == 1);
+
+            assertThat(say(operator, "CLIENT UNBLOCK " + id + " " + reason)).isEqualTo(":1");
+            assertThat(read(replica, 1).strip()).startsWith(reply);
+            await().until(() -> info(primary, "clients", "blocked_clients:") == 0);
+            assertThat(say(replica, "PING")).isEqualTo("+PONG");
+        }
     }
 
     @Test

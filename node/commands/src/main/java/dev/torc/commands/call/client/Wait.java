@@ -150,8 +150,13 @@ public final class Wait<T> {
 
     /** Makes the client a blocked one in Redis's sense: it is not checked again, and CLIENT UNBLOCK interrupts it. */
     public Wait<T> blocking() {
+        return skipChecks().blockingWithChecks();
+    }
+
+    /** Does the same as {@link #blocking}, except that the command is checked whenever it runs again. */
+    public Wait<T> blockingWithChecks() {
         isBlocking = true;
-        return skipChecks().endOnHangUp();
+        return endOnHangUp();
     }
 
     /** Drops the command if its client closes its side of the connection. Otherwise that client still gets a reply. */

@@ -124,7 +124,7 @@ public final class LocalReads {
         client.states().set(ACCEPTS_STALE, true);
     }
 
-    boolean isOnFor(Client client) {
+    public boolean isOnFor(Client client) {
         return isOn() && client.states().find(ACCEPTS_STALE) == null;
     }
 
