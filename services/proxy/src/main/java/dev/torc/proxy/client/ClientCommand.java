@@ -73,18 +73,14 @@ final class ClientCommand {
 
     private static byte[] reply(Client client, CommandWords words) {
         ClientState state = client.state();
-        if (words.is(2, "on")) {
-            state.replies = ReplyMode.ON;
-            client.queue().mute(false);
-            return Answer.OK;
-        }
-        if (words.is(2, "off")) {
-            state.replies = ReplyMode.OFF;
-        } else if (words.is(2, "skip")) {
-            state.replies = state.replies == ReplyMode.OFF ? ReplyMode.OFF : ReplyMode.SKIP_NEXT;
-        } else {
+        if (!(state.replies.after(words.text(2)) instanceof ReplyMode mode)) {
             return Answer.error(Errors.SYNTAX);
         }
-        return NOTHING;
+        state.replies = mode;
+        if (mode != ReplyMode.ON) {
+            return NOTHING;
+        }
+        client.queue().mute(false);
+        return Answer.OK;
     }
 }

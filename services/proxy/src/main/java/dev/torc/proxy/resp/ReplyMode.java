@@ -1,5 +1,8 @@
 package dev.torc.proxy.resp;
 
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
 /** The modes of CLIENT REPLY. */
 public enum ReplyMode {
     ON,
@@ -11,6 +14,16 @@ public enum ReplyMode {
 
     public boolean isMuted() {
         return this == OFF || this == SKIP_THIS;
+    }
+
+    /** Returns the mode after CLIENT REPLY with this argument, or null if the argument is invalid. */
+    public @Nullable ReplyMode after(String argument) {
+        return switch (argument.toLowerCase(Locale.ROOT)) {
+            case "on" -> ON;
+            case "off" -> OFF;
+            case "skip" -> this == OFF ? OFF : SKIP_NEXT;
+            default -> null;
+        };
     }
 
     /** Returns the mode for the next command. */

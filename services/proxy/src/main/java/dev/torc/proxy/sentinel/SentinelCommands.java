@@ -1,9 +1,13 @@
 package dev.torc.proxy.sentinel;
 
+import dev.torc.commands.call.spec.AclCategory;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
 import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.ReplyMode;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +28,8 @@ final class SentinelCommands {
     private static final int SUBSCRIBED_BYTES_MAX = 1024;
 
     private static final int SUBSCRIPTION_OVERHEAD_BYTES = 48;
+
+    private static final byte[] NOTHING = {};
 
     private static final Map<String, Integer> ARITIES = Map.ofEntries(
             Map.entry("acl", -2),
@@ -46,6 +52,7 @@ final class SentinelCommands {
     private final Set<String> channels = new LinkedHashSet<>();
     private final Set<String> patterns = new LinkedHashSet<>();
     private boolean resp3;
+    private ReplyMode replies = ReplyMode.ON;
     private @Nullable String clientName;
 
     SentinelCommands(Sentinel sentinel, long id) {
@@ -54,6 +61,12 @@ final class SentinelCommands {
     }
 
     byte[] run(List<String> words, Group group) {
+        replies = replies.next();
+        byte[] reply = answer(words, group);
+        return replies.isMuted() ? NOTHING : reply;
+    }
+
+    private byte[] answer(List<String> words, Group group) {
         String name = words.getFirst().toLowerCase(Locale.ROOT);
         List<String> arguments = words.subList(1, words.size());
         if (arguments.isEmpty()
@@ -82,17 +95,59 @@ final class SentinelCommands {
                         .bytes();
             case "client" -> client(arguments, out);
             case "command" -> command(arguments, out);
-            case "acl" ->
-                switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
-                    case "whoami" -> out.bulk("default").bytes();
-                    case "users" -> out.array(1).bulk("default").bytes();
-                    case "log" -> out.array(0).bytes();
-                    default -> unknown(arguments);
-                };
+            case "acl" -> acl(arguments, out);
             default ->
                 Answer.error(
                         "ERR unknown command '" + words.getFirst() + "'. This port serves only Sentinel discovery");
         };
+    }
+
+    /** Describes the only user, who needs no password. */
+    private static byte[] acl(List<String> arguments, Answer out) {
+        switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
+            case "whoami" -> out.bulk("default");
+            case "users" -> out.array(1).bulk("default");
+            case "log" -> out.array(0);
+            case "list" -> out.array(1).bulk("user default on nopass ~* &* +@all");
+            case "getuser" -> {
+                if (!arguments.getLast().equals("default")) {
+                    return out.nullValue().bytes();
+                }
+                out.map(6).bulk("flags").set(2).bulk("on").bulk("nopass");
+                out.bulk("passwords").array(0).bulk("commands").bulk("+@all");
+                out.bulk("keys").bulk("~*").bulk("channels").bulk("&*");
+                out.bulk("selectors").array(0);
+            }
+            case "cat" -> {
+                AclCategory category = arguments.size() > 1 ? AclCategory.of(arguments.get(1)) : null;
+                if (arguments.size() > 1 && category == null) {
+                    return Answer.error("ERR Unknown category '" + arguments.get(1) + "'");
+                }
+                List<String> names = category == null
+                        ? Stream.of(AclCategory.values()).map(AclCategory::wireName).toList()
+                        : commandsIn(category);
+                names.forEach(out.array(names.size())::bulk);
+            }
+            default -> {
+                return unknown(arguments);
+            }
+        }
+        return out.bytes();
+    }
+
+    private static List<String> commandsIn(AclCategory category) {
+        return Specs.SERVED.stream()
+                .filter(spec -> spec.in(category))
+                .map(CommandSpec::fullName)
+                .toList();
+    }
+
+    /** Read on first use, because few clients ask for categories. */
+    private static final class Specs {
+        static final Collection<CommandSpec> SERVED = CommandTable.<Boolean>builder()
+                .registerRest(true, spec -> ARITIES.containsKey(spec.fullName()))
+                .build()
+                .all();
     }
 
     private static byte[] command(List<String> arguments, Answer out) {
@@ -142,6 +197,7 @@ final class SentinelCommands {
             }
             case "getname" -> (clientName == null ? out.nullValue() : out.bulk(clientName)).bytes();
             case "setinfo", "tracking", "caching", "no-evict" -> Answer.OK;
+            case "reply" -> reply(arguments.getLast());
             case "id" -> out.integer(id).bytes();
             case "getredir" -> out.integer(-1).bytes();
             case "trackinginfo" ->
@@ -165,6 +221,14 @@ final class SentinelCommands {
                         .bytes();
             default -> unknown(arguments);
         };
+    }
+
+    private byte[] reply(String mode) {
+        if (!(replies.after(mode) instanceof ReplyMode next)) {
+            return Answer.error(Errors.SYNTAX);
+        }
+        replies = next;
+        return next == ReplyMode.ON ? Answer.OK : NOTHING;
     }
 
     private static byte[] unknown(List<String> arguments) {

@@ -42,6 +42,9 @@ record SentinelSubcommands(Group group, List<Group.Address> formerMasters, Answe
                 .replace("primaries", "masters")
                 .replace("primary", "master");
         List<String> arguments = words.subList(1, words.size());
+        if (name.equals("info-cache")) {
+            return infoCache(arguments);
+        }
         boolean changes = name.equals("config")
                 && !arguments.isEmpty()
                 && !arguments.getFirst().equalsIgnoreCase("get");
@@ -89,6 +92,19 @@ record SentinelSubcommands(Group group, List<Group.Address> formerMasters, Answe
                 out.array(ARGUMENTS.size());
                 ARGUMENTS.keySet().stream().sorted().forEach(each -> out.bulk(each.toUpperCase(Locale.ROOT)));
             }
+        }
+        return out.bytes();
+    }
+
+    /** No INFO is ever cached, so the master and each replica have none. */
+    private byte[] infoCache(List<String> names) {
+        if (!names.isEmpty() && !names.contains(group.name())) {
+            return out.array(0).bytes();
+        }
+        int instances = 1 + group.replicas().size();
+        out.array(2).bulk(group.name()).array(instances);
+        for (int i = 0; i < instances; i++) {
+            out.array(2).integer(0).nullValue();
         }
         return out.bytes();
     }

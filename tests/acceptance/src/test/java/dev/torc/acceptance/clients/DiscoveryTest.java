@@ -80,6 +80,7 @@ class DiscoveryTest {
                 for (String line : """
                         CLIENT GETNAME; CLIENT NO-EVICT on; CLIENT GETREDIR; ACL WHOAMI; ACL USERS; SENTINEL CKQUORUM mymaster;
                         SENTINEL CKQUORUM x; SENTINEL PENDING-SCRIPTS; SENTINEL CONFIG GET announce-port;
+                        ACL GETUSER x; ACL CAT x; CLIENT REPLY on; CLIENT REPLY x; SENTINEL INFO-CACHE x;
                         SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 1 0 *; CLIENT TRACKING on OPTIN; CLIENT TRACKING off;
                         PING; PING x; ROLE; HELLO 4; CLIENT SETNAME a; CLIENT GETNAME; SENTINEL; SENTINEL MASTER; SENTINEL MASTERS x;
                         SENTINEL get-master-addr-by-name mymaster; SENTINEL GET-MASTER-ADDR-BY-NAME x;
@@ -87,6 +88,17 @@ class DiscoveryTest {
                         SUBSCRIBE +switch-master; PSUBSCRIBE +sw*; PING; UNSUBSCRIBE; PUNSUBSCRIBE +sw*""".split(";", -1)) {
                     String[] words = line.strip().split(" ", -1);
                     assertThat(torc.call(words)).as(line).isEqualTo(real.call(words));
+                }
+                assertThat(fields(torc.call("ACL", "GETUSER", "default"), "flags"))
+                        .isEqualTo(fields(real.call("ACL", "GETUSER", "default"), "flags"));
+                assertThat(torc.call("ACL", "CAT").items())
+                        .containsAll(real.call("ACL", "CAT").items());
+                assertThat(real.call("ACL", "CAT", "pubsub").items())
+                        .containsAll(torc.call("ACL", "CAT", "pubsub").items());
+                for (RespConnection each : List.of(torc, real)) {
+                    each.send("CLIENT REPLY SKIP\r\nPING a\r\nPING b\r\n");
+                    each.send("CLIENT REPLY OFF\r\nPING c\r\nCLIENT REPLY ON\r\n");
+                    assertThat(List.of(each.read().text(), each.read().text())).containsExactly("b", "OK");
                 }
                 assertListed(torc, real, "runid", "SENTINEL", "MASTERS");
                 assertListed(torc, real, "runid|master-.*", "SENTINEL", "REPLICAS", "mymaster");
@@ -161,7 +173,7 @@ class DiscoveryTest {
                     "PUBLISH +switch-master x",
                     "GET a",
                     "CLIENT KILL ID 1",
-                    "ACL LIST",
+                    "ACL SETUSER x",
                     "SHUTDOWN")) {
                 assertThat(client.call(line.split(" ", -1)).text()).as(line).startsWith("ERR unknown");
             }
