@@ -3,6 +3,7 @@ package dev.torc.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.Socket;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a test does, the next one gets the server as it was. */
@@ -45,17 +47,21 @@ class IsolationTest {
         assertThat(run("FETCH a WAIT 1").replaceAll("\\d+", "")).isEqualTo(granted);
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "CONFIG SET maxmemory 1 maxclients 1;CONFIG RESETSTAT",
+    /** Each costs a restart. */
+    static List<String> otherChanges() {
+        List<String> all = List.of(
                 "CONFIG SET requirepass secret",
                 "MULTI;ACL SETUSER default -set;EXEC",
+                "SET a 1;SHUTDOWN SAVE",
+                "CONFIG SET maxmemory 1 maxclients 1;CONFIG RESETSTAT",
                 "CLIENT PAUSE 60000 WRITE",
                 "SHIELD ADD user:*",
-                LOAD_FUNCTION,
-                "SET a 1;SHUTDOWN SAVE"
-            })
+                LOAD_FUNCTION);
+        return Effort.of(all.subList(0, 3), all);
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherChanges")
     void otherChangesAreUndone(String commands) throws Exception {
         assertUndone(() -> run(commands));
     }

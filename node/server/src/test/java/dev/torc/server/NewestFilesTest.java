@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.settings.Settings;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -194,8 +196,12 @@ class NewestFilesTest extends PersistenceFixture {
         assertThatThrownBy(() -> run(DEFAULTS)).hasMessageContainingAll("cannot be written", "writable directory");
     }
 
+    static List<String> persistence() {
+        return Effort.of(List.of(DEFAULTS), List.of(DEFAULTS, NO_JOURNAL));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {DEFAULTS, NO_JOURNAL})
+    @MethodSource("persistence")
     void dataBeyondTheDerivedLimitIsRefusedAndKept(String lines) throws IOException {
         run(lines, "debug populate 12000 key 1000", lines.isEmpty() ? "ping" : "save");
         derivedLimitBytes = 4 * MB;
@@ -230,19 +236,19 @@ class NewestFilesTest extends PersistenceFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {DEFAULTS, NO_JOURNAL})
+    @MethodSource("persistence")
     void aFullCacheRestartsOnItsOwnData(String lines) throws IOException {
         fillAndRestart(lines + "\ncompression no");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {DEFAULTS, NO_JOURNAL})
+    @MethodSource("persistence")
     void aFullCacheRestartsWithItsSsd(String lines) throws IOException {
         fillAndRestart(lines + "\ncompression no\n" + ssd());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {DEFAULTS, NO_JOURNAL})
+    @MethodSource("persistence")
     void aFullCacheRestartsWithCompression(String lines) throws IOException {
         fillAndRestart(lines);
     }

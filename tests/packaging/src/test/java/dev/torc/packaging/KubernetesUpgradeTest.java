@@ -104,6 +104,7 @@ class KubernetesUpgradeTest {
         assertThat(cluster.get(upgrade).toString()).doesNotContain("shop-torc-upgrade");
     }
 
+    @Nightly
     @Test
     void anUpgradeMendsPodsThatCannotStartAndLeavesThoseThatMayHoldData() throws Exception {
         install("broken", Chart.FOLDER);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.UpProcess;
 import dev.torc.acceptance.differential.ProcessServer;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,7 @@ class NpmApplicationsTest {
         }
     }
 
+    @Nightly
     @Test
     void limitsAndSocketsOfSeveralServers() throws Exception {
         try (ProcessServer server = ProcessServer.torc()) {

@@ -126,6 +126,7 @@ class MaintenanceNoticesTest {
     }
 
     /** redis-py ignores the port in MOVING. So the servers have the same one, in a network of their own. */
+    @Nightly
     @Test
     void redisPyFollowsAFailoverInItsDatabase() throws Exception {
         CountingProgram.python();

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static dev.torc.acceptance.failover.TestCluster.nodeName;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replication stalls, and then the primary's machine dies. All settings have their defaults. */
 @Large
@@ -20,8 +21,12 @@ class StalledReplicationTest {
     /** A failover takes four seconds on an idle machine. Without a listed replica, managers wait for 30. */
     private static final Duration FAILOVER = Duration.ofSeconds(15);
 
+    static List<Integer> replicas() {
+        return Effort.of(List.of(2), List.of(1, 2));
+    }
+
     @ParameterizedTest(name = "{0} replicas")
-    @ValueSource(ints = {1, 2})
+    @MethodSource("replicas")
     void afterAShortStallAReplicaTakesOverWithEveryWrite(int replicas, @TempDir Path home) throws Exception {
         try (TestCluster cluster = new TestCluster(home, replicas, true);
                 UniqueWrites writes = new UniqueWrites(cluster, UniqueWrites.SHORT_TIMEOUT_MS)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes get SHUTDOWN or SIGTERM while clients write. */
 @Large
 class StoppedNodesTest {
+    @Nightly
     @Test
     void aPrimaryHandsOverBeforeItStops(@TempDir Path home) throws Exception {
         try (TestCluster cluster = TestCluster.calm(home, 1, 1)) {

@@ -68,7 +68,7 @@ class UpGreedyClientsTest {
             Future<Boolean> load = background.submit(() -> {
                 fill();
                 sendLargeRequests();
-                for (int port : ports) {
+                for (int port : ports.subList(0, Effort.of(2, 3))) { // one of any two has a replica
                     readBesideSlowReaders(port);
                 }
                 return true;

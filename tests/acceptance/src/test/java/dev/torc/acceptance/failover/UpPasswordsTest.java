@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.UpProcess;
 import dev.torc.app.cluster.MachineProblems;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Large
 @Timeout(600)
@@ -25,8 +26,12 @@ class UpPasswordsTest {
     private Path home;
 
     /** A named tenant requires the separate proxy. */
+    static List<Boolean> sessions() {
+        return Effort.of(List.of(true), List.of(true, false));
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @MethodSource("sessions")
     void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled(boolean hasSessions) throws Exception {
         Path file = Files.writeString(home.resolve("for the proxy"), hasSessions ? "slow 200" : "for-the-tenant");
         try (UpProcess up = new UpProcess(
