@@ -5,33 +5,30 @@ import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.heap.SharedHeap;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.TransportConfig;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.slf4j.LoggerFactory;
 
-/**
- * What the JVM and the operating system know of this process, whether it is a server or a proxy. The facts come from
- * /proc on Linux, and from the JVM elsewhere.
- */
+/** What the JVM and the operating system know of this process, whether it is a server or a proxy. */
 abstract class JvmProcess implements ServerProcess {
     /** A coroutine counts the stack that its calls use, and stops well before this size. */
     private static final int COROUTINE_THREAD_STACK_BYTES = 2 << 20;
 
-    private static final long TICK_MICROS = 10_000; // USER_HZ is 100 on every Linux that matters
-    private static final Path SELF = Path.of("/proc/self/stat");
-    private static final int USER_TIME = 13;
-    private static final int SYSTEM_TIME = 14;
+    /** Asked only once, because each answer takes several reads of files. */
+    private static final class Facts {
+        static final long MACHINE_MEMORY_BYTES = MachineMemory.askJvm();
+        static final String EXECUTABLE =
+                FileNames.value(ProcessHandle.current().info().command().orElse(""));
+    }
 
     private final Serving serving;
+    private final ProcessUsage usage;
     private final long startedMs = System.currentTimeMillis();
     private final String runId = HexFormat.of().formatHex(secureRandom(20));
 
     JvmProcess(Serving serving) {
         this.serving = serving;
+        this.usage = new ProcessUsage(serving.threads());
     }
 
     @Override
@@ -51,61 +48,27 @@ abstract class JvmProcess implements ServerProcess {
 
     @Override
     public long residentBytes() {
-        for (String line : ControlGroups.lines(Path.of("/proc/self/status"))) {
-            if (line.startsWith("VmRSS:")) {
-                String digits = line.replaceAll("[^0-9]", "");
-                return digits.isEmpty() ? 0 : Long.parseLong(digits) * 1024;
-            }
-        }
-        return Runtime.getRuntime().totalMemory();
+        return ProcessUsage.residentBytes();
     }
 
     @Override
     public long userCpuMicros() {
-        return statTicks(SELF, USER_TIME) * TICK_MICROS;
+        return ProcessUsage.userMicros();
     }
 
     @Override
     public long systemCpuMicros() {
-        return statTicks(SELF, SYSTEM_TIME) * TICK_MICROS;
+        return ProcessUsage.systemMicros();
     }
 
     @Override
     public long loopUserCpuMicros() {
-        return loopCpuMicros(USER_TIME);
+        return usage.loopUserMicros(eventLoops());
     }
 
     @Override
     public long loopSystemCpuMicros() {
-        return loopCpuMicros(SYSTEM_TIME);
-    }
-
-    /** Returns the processor time of the event loops, in user or in kernel mode. */
-    private long loopCpuMicros(int field) {
-        long ticks = 0;
-        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {
-            for (Path thread : threads) {
-                if (Files.readString(thread.resolve("comm")).startsWith(serving.threads())) {
-                    ticks += statTicks(thread.resolve("stat"), field);
-                }
-            }
-        } catch (IOException e) {
-            // Not Linux, or a thread has just ended.
-        }
-        return ticks * TICK_MICROS;
-    }
-
-    /**
-     * Returns a field of a stat file, counted from 0. Only for fields behind the command's name, which may have blanks.
-     */
-    private static long statTicks(Path file, int field) {
-        try {
-            String stat = Files.readString(file);
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            return Long.parseLong(fields[field - 2]);
-        } catch (IOException | RuntimeException e) {
-            return 0;
-        }
+        return usage.loopSystemMicros(eventLoops());
     }
 
     @Override
@@ -184,7 +147,7 @@ abstract class JvmProcess implements ServerProcess {
 
     @Override
     public long machineMemoryBytes() {
-        return MachineMemory.askJvm();
+        return Facts.MACHINE_MEMORY_BYTES;
     }
 
     @Override
@@ -196,7 +159,7 @@ abstract class JvmProcess implements ServerProcess {
 
     @Override
     public String executable() {
-        return FileNames.value(ProcessHandle.current().info().command().orElse(""));
+        return Facts.EXECUTABLE;
     }
 
     @Override

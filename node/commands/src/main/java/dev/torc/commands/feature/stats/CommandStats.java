@@ -239,6 +239,26 @@ public final class CommandStats implements ErrorListener {
         return nanos[spec.index()] - baseline.nanos[spec.index()];
     }
 
+    public long calls() {
+        return sumSince(baseline.calls, calls);
+    }
+
+    public long rejected() {
+        return sumSince(baseline.rejected, rejected);
+    }
+
+    public long nanos() {
+        return sumSince(baseline.nanos, nanos);
+    }
+
+    private static long sumSince(long[] before, long[] now) {
+        long sum = 0;
+        for (int i = 0; i < now.length; i++) {
+            sum += now[i] - before[i];
+        }
+        return sum;
+    }
+
     /** Returns the calls of all commands since the start, whatever {@link #reset} does. */
     public long callsSoFar() {
         long sum = 0;

@@ -67,15 +67,15 @@ public final class InfoCommand {
         out.field("torc_role", "proxy");
     });
 
+    private static final Map<String, ?> AS_STANDALONE = Map.of("redis_mode", "standalone", "cluster_enabled", 0);
+
     private static final Pattern PORT = Pattern.compile("(?m)^(?<field>tcp_port:|slave\\d+:ip=[^,]*,port=)(\\d+)");
 
     private InfoCommand() {}
 
     public static void info(Call call) {
         Set<String> wanted = wanted(call.texts(1));
-        InfoText out = call.client().hosted() == null
-                ? new InfoText()
-                : new InfoText(Map.of("redis_mode", "standalone", "cluster_enabled", 0));
+        InfoText out = new InfoText(call.client().hosted() == null ? Map.of() : AS_STANDALONE, false);
         InfoSource now = new InfoSource(
                 call.server(),
                 call.nowMs(),
@@ -109,7 +109,11 @@ public final class InfoCommand {
 
     /** Returns all fields of all sections. */
     public static InfoText all(ServerState server, long nowMs) {
-        return read(SECTIONS, new InfoSource(server, nowMs, false, () -> false), Set.of("all"), new InfoText());
+        return read(
+                SECTIONS,
+                new InfoSource(server, nowMs, false, () -> false),
+                Set.of("all"),
+                new InfoText(Map.of(), true));
     }
 
     /**
@@ -122,7 +126,8 @@ public final class InfoCommand {
                 .filter(section -> !OF_KEYS.contains(section.name))
                 .map(section -> section.name.equals("server") ? SERVER_OF_PROXY : section)
                 .toList();
-        return read(sections, new InfoSource(server, server.wallMs(), false, () -> false), wanted, new InfoText(own));
+        return read(
+                sections, new InfoSource(server, server.wallMs(), false, () -> false), wanted, new InfoText(own, true));
     }
 
     private static InfoText read(List<Section> sections, InfoSource now, Set<String> wanted, InfoText out) {

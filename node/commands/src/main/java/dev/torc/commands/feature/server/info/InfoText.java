@@ -15,14 +15,15 @@ public final class InfoText {
     private final Map<String, Number> numbers = new HashMap<>();
     private final Map<String, String> words = new HashMap<>();
     private final Map<String, ?> replaced;
+    private final boolean keepsFields;
 
-    InfoText() {
-        this(Map.of());
-    }
-
-    /** @param replaced values that the text shows instead of those that its fields are given */
-    InfoText(Map<String, ?> replaced) {
+    /**
+     * @param replaced values that the text shows instead of those that its fields are given
+     * @param keepsFields whether {@link #number} and {@link #word} will be asked
+     */
+    InfoText(Map<String, ?> replaced, boolean keepsFields) {
         this.replaced = replaced;
+        this.keepsFields = keepsFields;
     }
 
     /** Begins a section. */
@@ -34,26 +35,34 @@ public final class InfoText {
     }
 
     InfoText field(String name, String value) {
-        words.put(name, value);
+        if (keepsFields) {
+            words.put(name, value);
+        }
         return line(name, value);
     }
 
     InfoText field(String name, long value) {
-        numbers.put(name, value);
-        return line(name, Long.toString(value));
+        if (keepsFields) {
+            numbers.put(name, value);
+        }
+        if (replaced.containsKey(name)) {
+            return line(name, "");
+        }
+        out.append(name).append(':').append(value).append("\r\n");
+        return this;
     }
 
     /** Adds a field that says whether something succeeded: {@code ok} or {@code err}, as a number 1 or 0. */
     InfoText status(String name, boolean ok) {
-        numbers.put(name, ok ? 1 : 0);
+        if (keepsFields) {
+            numbers.put(name, ok ? 1 : 0);
+        }
         return line(name, ok ? "ok" : "err");
     }
 
     private InfoText line(String name, String value) {
-        out.append(name)
-                .append(':')
-                .append(replaced.containsKey(name) ? replaced.get(name) : value)
-                .append("\r\n");
+        String shown = replaced.get(name) instanceof Object other ? other.toString() : value;
+        out.append(name).append(':').append(shown).append("\r\n");
         return this;
     }
 
@@ -71,7 +80,9 @@ public final class InfoText {
     }
 
     InfoText decimal(String name, double value, int digits) {
-        numbers.put(name, value);
+        if (keepsFields) {
+            numbers.put(name, value);
+        }
         return line(name, fixed(value, digits));
     }
 

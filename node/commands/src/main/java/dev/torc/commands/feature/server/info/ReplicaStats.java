@@ -59,6 +59,14 @@ public final class ReplicaStats {
         return counts.isEmpty() ? 0 : count("usec:" + spec.fullName());
     }
 
+    /** Returns the sum of the counters whose names begin with a prefix. */
+    long sum(String prefix) {
+        return counts.entrySet().stream()
+                .filter(counter -> counter.getKey().startsWith(prefix))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
     void reset() {
         counts.clear();
     }

@@ -84,17 +84,17 @@ public final class Totals {
 
     /** Returns the calls of all commands. */
     public long calls() {
-        return commandsUsed().stream().mapToLong(this::calls).sum();
+        return overLoops(CommandStats::calls) + replicas.sum("calls:");
     }
 
     /** Returns the microseconds spent in all commands. */
     long micros() {
-        return commandsUsed().stream().mapToLong(this::micros).sum();
+        return overLoops(CommandStats::nanos) / 1000 + replicas.sum("usec:");
     }
 
     /** Returns how many commands were refused before they ran. */
     public long rejected() {
-        return commandsUsed().stream().mapToLong(this::rejected).sum();
+        return overLoops(CommandStats::rejected);
     }
 
     /** Returns a command's latencies in nanoseconds; empty if none was recorded. */
