@@ -1,9 +1,7 @@
 package dev.torc.protocol.text;
 
 import dev.torc.memory.Memory;
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +24,8 @@ public final class LongDouble implements Comparable<LongDouble> {
 
     private static final int MIN_DECIMAL_EXPONENT = -4952;
 
-    /** Number of digits after the point in Redis's replies. */
-    private static final int SCALE = 17;
+    /** Redis's replies have 17 digits after the point. */
+    private static final long SCALED_ONE = 100_000_000_000_000_000L;
 
     /** Binary exponent below which a value rounds to zero at 17 digits. */
     private static final int VISIBLE_EXPONENT = -58;
@@ -140,11 +138,24 @@ public final class LongDouble implements Comparable<LongDouble> {
         if (exponent >= 0) {
             return significand.shiftLeft(exponent).toString();
         }
-        // This is exact, since m / 2^k = m * 5^k / 10^k.
-        BigDecimal exact =
-                new BigDecimal(significand.multiply(BigInteger.valueOf(5).pow(-exponent)), -exponent);
-        BigDecimal shown = exact.setScale(SCALE, RoundingMode.HALF_EVEN);
-        return shown.signum() == 0 ? "0" : shown.stripTrailingZeros().toPlainString();
+        BigInteger magnitude = significand.abs();
+        BigInteger whole = magnitude.shiftRight(-exponent);
+        BigInteger scaled = magnitude.subtract(whole.shiftLeft(-exponent)).multiply(BigInteger.valueOf(SCALED_ONE));
+        long fraction = shiftedToEven(scaled, -exponent, false).longValueExact();
+        if (fraction == SCALED_ONE) {
+            whole = whole.add(BigInteger.ONE);
+            fraction = 0;
+        }
+        StringBuilder text = new StringBuilder(significand.signum() < 0 && (whole.signum() | fraction) != 0 ? "-" : "");
+        text.append(Long.toUnsignedString(whole.longValue())); // the significand has at most 65 bits
+        if (fraction != 0) {
+            int point = text.length();
+            text.append(SCALED_ONE + fraction).setCharAt(point, '.');
+            while (text.charAt(text.length() - 1) == '0') {
+                text.setLength(text.length() - 1);
+            }
+        }
+        return text.toString();
     }
 
     /** Returns {@link #toString} in ASCII: at most 4,952 bytes. */
@@ -180,6 +191,14 @@ public final class LongDouble implements Comparable<LongDouble> {
         return rounded(quotient[0], -shift, quotient[1].signum() != 0);
     }
 
+    /** Drops the lowest bits of a number that is not negative, and rounds half to even. */
+    private static BigInteger shiftedToEven(BigInteger magnitude, int bits, boolean inexact) {
+        BigInteger kept = magnitude.shiftRight(bits);
+        boolean half = magnitude.testBit(bits - 1);
+        boolean more = inexact || magnitude.getLowestSetBit() < bits - 1;
+        return half && (more || kept.testBit(0)) ? kept.add(BigInteger.ONE) : kept;
+    }
+
     /** Rounds {@code m × 2^e} half to even. If {@code inexact}, the exact value is a little further from zero. */
     private static LongDouble rounded(BigInteger m, int e, boolean inexact) {
         boolean negative = m.signum() < 0;
@@ -187,13 +206,7 @@ public final class LongDouble implements Comparable<LongDouble> {
         int excess = Math.max(magnitude.bitLength() - PRECISION, MIN_EXPONENT - e);
         int exponent = e;
         if (excess > 0) {
-            BigInteger kept = magnitude.shiftRight(excess);
-            boolean half = magnitude.testBit(excess - 1);
-            boolean more = inexact || magnitude.getLowestSetBit() < excess - 1;
-            if (half && (more || kept.testBit(0))) {
-                kept = kept.add(BigInteger.ONE);
-            }
-            magnitude = kept;
+            magnitude = shiftedToEven(magnitude, excess, inexact);
             exponent += excess;
         }
         if (magnitude.bitLength() + exponent > MAX_EXPONENT) {

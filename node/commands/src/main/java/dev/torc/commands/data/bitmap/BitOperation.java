@@ -26,6 +26,17 @@ final class BitOperation {
         /** Bits that exactly one string has. */
         ONE;
 
+        long of(long word, long others) {
+            return switch (this) {
+                case AND, ANDOR -> word & others;
+                case OR, ONE -> word | others;
+                case XOR -> word ^ others;
+                case NOT -> ~word;
+                case DIFF -> word & ~others;
+                case DIFF1 -> others & ~word;
+            };
+        }
+
         boolean comparesFirst() {
             return this == DIFF || this == DIFF1 || this == ANDOR;
         }
@@ -63,8 +74,12 @@ final class BitOperation {
             long bytes = (long) longest + Long.BYTES;
             try (NativeBuffer buffer = NativeBuffer.confined(operation == Operation.ONE ? 2 * bytes : bytes)) {
                 long result = buffer.address();
-                Memory.fill(result, buffer.size(), operation == Operation.AND ? -1 : 0);
-                for (int i = records.length - 1; i >= 0; i--) {
+                int folded = records.length - 1;
+                if (operation != Operation.NOT) { // the buffer has zeros after the last string
+                    Memory.copy(call.values().address(records[folded]), result, Record.stringLength(records[folded]));
+                    folded--;
+                }
+                for (int i = folded; i >= 0; i--) {
                     Operation step = i > 0 && operation.comparesFirst() ? Operation.OR : operation;
                     fold(step, call.values().address(records[i]), Record.stringLength(records[i]), result, longest);
                 }
@@ -81,23 +96,35 @@ final class BitOperation {
      */
     private static void fold(Operation operation, long string, int length, long result, int resultLength) {
         long several = result + resultLength + Long.BYTES;
-        for (int at = 0; at < resultLength; at += Long.BYTES) {
+        int at = 0;
+        if (operation != Operation.ONE) {
+            at = length / Long.BYTES * Long.BYTES;
+            foldWords(operation, string, result, length / Long.BYTES);
+        }
+        for (; at < resultLength; at += Long.BYTES) {
             long word = word(string, length, at);
             long others = Memory.getLong(result + at);
-            long bits = switch (operation) {
-                case AND, ANDOR -> word & others;
-                case OR -> word | others;
-                case XOR -> word ^ others;
-                case NOT -> ~word;
-                case DIFF -> word & ~others;
-                case DIFF1 -> others & ~word;
-                case ONE -> {
-                    long repeated = Memory.getLong(several + at) | word & others;
-                    Memory.putLong(several + at, repeated);
-                    yield (word | others) & ~repeated;
-                }
-            };
+            long bits = operation.of(word, others);
+            if (operation == Operation.ONE) {
+                long repeated = Memory.getLong(several + at) | word & others;
+                Memory.putLong(several + at, repeated);
+                bits &= ~repeated;
+            }
             Memory.putLong(result + at, bits);
+        }
+    }
+
+    /** Needs no branch, because any function of two bits is an XOR of some of 1, the two bits, and their AND. */
+    private static void foldWords(Operation operation, long string, long result, int words) {
+        long constant = operation.of(0, 0);
+        long ofWord = operation.of(-1, 0) ^ constant;
+        long ofOthers = operation.of(0, -1) ^ constant;
+        long ofBoth = operation.of(-1, -1) ^ constant ^ ofWord ^ ofOthers;
+        for (int i = 0; i < words; i++) {
+            long at = (long) i * Long.BYTES;
+            long word = Memory.getLong(string + at);
+            long others = Memory.getLong(result + at);
+            Memory.putLong(result + at, constant ^ (others & ofOthers) ^ (word & (ofWord ^ (others & ofBoth))));
         }
     }
 

@@ -55,13 +55,26 @@ final class BitRanges {
     private static long count(long string, long first, long last) {
         long bits = 0;
         long at = first;
-        while (at <= last) {
-            if ((at & 7) == 0 && at + 63 <= last) {
-                bits += Long.bitCount(Memory.getLong(string + (at >>> 3)));
-                at += 64;
-            } else {
-                bits += bit(string, at++);
-            }
+        for (; at <= last && (at & 7) != 0; at++) {
+            bits += bit(string, at);
+        }
+        int words = wholeWords(at, last);
+        bits += countInWords(string + (at >>> 3), words);
+        for (at += (long) words * Long.SIZE; at <= last; at++) {
+            bits += bit(string, at);
+        }
+        return bits;
+    }
+
+    private static int wholeWords(long first, long last) {
+        return (int) (Math.max(0, last + 1 - first) / Long.SIZE);
+    }
+
+    /** The JIT compiler vectorizes a loop of this form. */
+    private static long countInWords(long address, int words) {
+        long bits = 0;
+        for (int i = 0; i < words; i++) {
+            bits += Long.bitCount(Memory.getLong(address + (long) i * Long.BYTES));
         }
         return bits;
     }
@@ -97,17 +110,28 @@ final class BitRanges {
     }
 
     private static long find(long string, int wanted, long first, long last) {
-        long skipped = wanted == 0 ? -1L : 0;
         long at = first;
-        while (at <= last) {
-            if ((at & 7) == 0 && at + 63 <= last && Memory.getLong(string + (at >>> 3)) == skipped) {
-                at += 64;
-            } else if (bit(string, at) == wanted) {
+        for (; at <= last && (at & 7) != 0; at++) {
+            if (bit(string, at) == wanted) {
                 return at;
-            } else {
-                at++;
+            }
+        }
+        at += (long) skipWords(string + (at >>> 3), wholeWords(at, last), wanted == 0 ? -1L : 0) * Long.SIZE;
+        for (; at <= last; at++) {
+            if (bit(string, at) == wanted) {
+                return at;
             }
         }
         return -1;
+    }
+
+    /** Returns how many words at an address are equal to a given one. */
+    private static int skipWords(long address, int words, long skipped) {
+        for (int i = 0; i < words; i++) {
+            if (Memory.getLong(address + (long) i * Long.BYTES) != skipped) {
+                return i;
+            }
+        }
+        return words;
     }
 }

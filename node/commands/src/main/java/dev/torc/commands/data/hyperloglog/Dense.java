@@ -9,6 +9,7 @@ import dev.torc.memory.Memory;
 final class Dense {
     private static final int BITS = 6;
     private static final int MASK = (1 << BITS) - 1;
+    private static final long MASK_OF_EIGHT = MASK * 0x0101_0101_0101_0101L;
 
     /** Bytes of four registers. */
     static final int FOUR = 3;
@@ -33,6 +34,19 @@ final class Dense {
 
     static int rank(long string, int register) {
         return four(string + offset(register)) >>> shift(register) & MASK;
+    }
+
+    /** Returns eight registers as the bytes of a word. The first one's number is a multiple of 8. */
+    static long eight(long string, int register) {
+        // The word begins early, so that it ends within the string.
+        return Long.expand(Memory.getLong(string + offset(register) - 2) >>> Short.SIZE, MASK_OF_EIGHT);
+    }
+
+    /** Writes what {@link #eight} returns. */
+    static void putEight(long string, int register, long ranks) {
+        long bits = Long.compress(ranks, MASK_OF_EIGHT);
+        Memory.putInt(string + offset(register), (int) bits);
+        Memory.putShort(string + offset(register) + Integer.BYTES, (int) (bits >>> Integer.SIZE));
     }
 
     /**

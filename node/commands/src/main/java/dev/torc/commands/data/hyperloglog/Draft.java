@@ -74,6 +74,22 @@ final class Draft {
         return true;
     }
 
+    /** Takes the ranks of unpacked {@link Registers}, none of which is lower than the draft's own. */
+    void raiseAll(long registers) {
+        for (int i = 0; i < Element.REGISTERS; i += Long.BYTES) {
+            long ranks = Memory.getLong(registers + i);
+            if (ranks != 0 && !isSparse()) {
+                Dense.putEight(string, i, ranks);
+                continue;
+            }
+            for (int register = i; ranks != 0; register++, ranks >>>= Byte.SIZE) {
+                if ((ranks & 0xFF) != 0) {
+                    raise(register, (int) (ranks & 0xFF));
+                }
+            }
+        }
+    }
+
     void makeDense() {
         if (!isSparse()) {
             return;

@@ -143,12 +143,7 @@ public final class HyperLogLogCommands {
         if (isDense) {
             draft.makeDense();
         }
-        for (int i = 0; i < Element.REGISTERS; i++) {
-            int rank = Memory.getByte(registers + i);
-            if (rank > 0) {
-                draft.raise(i, rank);
-            }
-        }
+        draft.raiseAll(registers);
         draft.makeStale();
         draft.store(key, record);
         call.reply().ok();

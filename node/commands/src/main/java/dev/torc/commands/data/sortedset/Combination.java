@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** ZUNION, ZINTER, ZDIFF, their STORE forms and ZINTERCARD. Members of plain sets count with the score 1. */
 final class Combination {
@@ -105,7 +106,10 @@ final class Combination {
     static void count(Call call) {
         Combination combination = new Combination(call, Operation.INTERSECTION, 1, true);
         combination.read();
-        combination.finish(result -> call.reply().integer(result.count()));
+        call.finish(combination.sets(), combination.visited(), sets -> {
+            combination.use(sets);
+            call.reply().integer(combination.intersect(null));
+        });
     }
 
     // ---- arguments
@@ -166,12 +170,16 @@ final class Combination {
     // ---- the result
 
     /** @param sets {@link #sets}, or copies of them */
-    private CollectionBuffer result(Collection[] sets) {
+    private void use(Collection[] sets) {
         Arrays.setAll(inputs, i -> new Input(sets[i], inputs[i].weight));
         if (operation != Operation.DIFFERENCE) {
             // As Redis does: sums of fractions depend on their order.
             Arrays.sort(inputs, Comparator.comparingInt(input -> input.set.count()));
         }
+    }
+
+    private CollectionBuffer result(Collection[] sets) {
+        use(sets);
         CollectionBuffer buffer = call.newCollection();
         Collection to = buffer.begin(Record.SORTED_SET);
         collect(to);
@@ -214,8 +222,10 @@ final class Combination {
         }
     }
 
-    private void intersect(Collection to) {
+    /** Returns the number of common members, and adds them to a collection if there is one. */
+    private int intersect(@Nullable Collection to) {
         Collection least = inputs[0].set;
+        int count = 0;
         for (int i = least.next(0); i >= 0; i = least.next(i + 1)) {
             long entry = least.entry(i);
             double score = orZero(score(inputs[0], entry));
@@ -227,13 +237,14 @@ final class Combination {
                     score = aggregate.of(score, score(inputs[k], found));
                 }
             }
-            if (common) {
+            if (common && to != null) {
                 to.put(least.name(entry), least.nameLength(entry), score);
-                if (limit > 0 && to.count() >= limit) {
-                    return;
-                }
+            }
+            if (common && ++count == limit) {
+                break;
             }
         }
+        return count;
     }
 
     private double score(Input input, long entry) {
