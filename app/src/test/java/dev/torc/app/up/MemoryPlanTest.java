@@ -14,7 +14,8 @@ class MemoryPlanTest {
     @ValueSource(strings = {"1gb", "2gb", "3gb", "8gb"})
     void aSeparateProxyTakesItsMemoryFromTheData(String memory) throws IOException {
         MemoryPlan shared = new MemoryPlan(OptionsFile.parse("file", "--memory", memory));
-        MemoryPlan separate = new MemoryPlan(OptionsFile.parse("file", "--memory", memory, "--proxy", "sessions false"));
+        MemoryPlan separate =
+                new MemoryPlan(OptionsFile.parse("file", "--memory", memory, "--proxy", "sessions false"));
 
         assertThat(heapMb(separate, Part.NODE) + heapMb(separate, Part.PROXY) + JVM_MB + dataMb(separate))
                 .isLessThanOrEqualTo(heapMb(shared, Part.NODE) + dataMb(shared));

@@ -78,7 +78,8 @@ final class FileRewrite {
     }
 
     /** Gives a new file the old one's group, and the permissions that the umask has taken from it. */
-    private static void copyRights(PosixFileAttributes old, Set<PosixFilePermission> permissions, Path to) throws IOException {
+    private static void copyRights(PosixFileAttributes old, Set<PosixFilePermission> permissions, Path to)
+            throws IOException {
         try {
             Files.setAttribute(to, "posix:group", old.group());
             Files.setPosixFilePermissions(to, permissions);

@@ -89,7 +89,8 @@ class RunningProcessTest {
         Path file = Files.writeString(directory.resolve("torc.conf"), "port 7000\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
         if (isInPlace) {
-            Files.createDirectory(directory.resolve("torc.conf." + ProcessHandle.current().pid() + ".tmp"));
+            Files.createDirectory(
+                    directory.resolve("torc.conf." + ProcessHandle.current().pid() + ".tmp"));
         }
         FileRewrite.replace(file, "requirepass secret\n");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-rw----"));

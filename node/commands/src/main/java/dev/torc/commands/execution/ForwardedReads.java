@@ -179,7 +179,9 @@ final class ForwardedReads {
 
     /** A value that looks like such an error only causes a redirect. */
     private static boolean refusesWrite(byte[] reply) {
-        return REFUSED_WRITE.matcher(new String(reply, StandardCharsets.ISO_8859_1)).find();
+        return REFUSED_WRITE
+                .matcher(new String(reply, StandardCharsets.ISO_8859_1))
+                .find();
     }
 
     /** The reply may be older than a change that this replica has already announced. */

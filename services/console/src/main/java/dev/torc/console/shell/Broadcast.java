@@ -34,7 +34,8 @@ record Broadcast(CommandTable.Info info, List<Node> nodes) {
 
     /** Returns how many nodes are unaffected because the command was sent to only one. */
     int otherNodes(SlotMap map) {
-        boolean reachesAll = isFor("all_shards") || PASSED_ON.matcher(info.name()).matches();
+        boolean reachesAll =
+                isFor("all_shards") || PASSED_ON.matcher(info.name()).matches();
         return reachesAll ? 0 : allNodes(map).size() - nodes.size();
     }
 

@@ -124,7 +124,9 @@ final class SentinelCommands {
                     return Answer.error("ERR Unknown category '" + arguments.get(1) + "'");
                 }
                 List<String> names = category == null
-                        ? Stream.of(AclCategory.values()).map(AclCategory::wireName).toList()
+                        ? Stream.of(AclCategory.values())
+                                .map(AclCategory::wireName)
+                                .toList()
                         : commandsIn(category);
                 names.forEach(out.array(names.size())::bulk);
             }

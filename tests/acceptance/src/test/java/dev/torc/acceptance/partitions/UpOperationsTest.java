@@ -35,7 +35,7 @@ class UpOperationsTest {
     @Test
     void theAdviceLeadsBackFromEveryLoss() throws Exception {
         List<Action> actions = new ArrayList<>(Effort.of(
-List.of(Action.ISOLATE, Action.RESIZE, Action.WIPE_TWO),
+                List.of(Action.ISOLATE, Action.RESIZE, Action.WIPE_TWO),
                 Stream.of(Action.values())
                         .filter(action -> !action.isFirst() && action != Action.WIPE_PEERS)
                         .toList()));
