@@ -7,6 +7,7 @@ import dev.torc.store.prefixes.Figure;
 import dev.torc.store.prefixes.Prefix;
 import dev.torc.store.prefixes.PrefixReader;
 import dev.torc.store.prefixes.PrefixTotals;
+import dev.torc.store.prefixes.PrefixTotals.Sums;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,8 +29,17 @@ public final class KeyCensus {
     /**
      * @param name a key, or a prefix followed by {@code *}. It is shortened, and bytes other than printable ASCII are
      *     written as {@code %XX}
+     * @param prefix the prefix itself, or that of the key
      */
-    public record Group(int db, String name, long bytes) {}
+    public record Group(String name, Prefix prefix, Sums sums) {
+        public int db() {
+            return prefix.db();
+        }
+
+        public long bytes() {
+            return sums.get(Figure.BYTES);
+        }
+    }
 
     /** The keys to read in each stratum. The databases share half of them evenly, and half by size. */
     private static final int SAMPLE_KEYS = 32_768;
@@ -161,11 +171,9 @@ public final class KeyCensus {
     public List<Group> largest() {
         Stream<Group> prefixes = totals().rows().stream()
                 .map(row -> new Group(
-                        row.getKey().db(),
-                        escaped(row.getKey().text().getBytes(StandardCharsets.UTF_8)),
-                        row.getValue().get(Figure.BYTES)));
+                        escaped(row.getKey().text().getBytes(StandardCharsets.UTF_8)), row.getKey(), row.getValue()));
         return Stream.concat(named.stream(), prefixes)
-                .filter(group -> group.bytes >= NEGLIGIBLE_SHARE * classBytes)
+                .filter(group -> group.bytes() >= NEGLIGIBLE_SHARE * classBytes)
                 .sorted(Comparator.comparingLong(Group::bytes).reversed())
                 .limit(GROUPS)
                 .toList();
@@ -201,7 +209,10 @@ public final class KeyCensus {
             long layout = Record.layout(record);
             int length = Record.keyLength(layout);
             byte[] name = Memory.toArray(Record.keyAddress(record, layout), Math.min(length, NAME_BYTES));
-            named.add(new Group(db, escaped(name) + (length > NAME_BYTES ? "*" : ""), bytes));
+            named.add(new Group(
+                    escaped(name) + (length > NAME_BYTES ? "*" : ""),
+                    reader.prefixOf(db, Record.keyAddress(record, layout), length),
+                    new Sums().add(Figure.BYTES, (double) bytes).saw(reader.keyBit(), bytes)));
         } else {
             count(partition, db, record, measured);
         }
@@ -248,13 +259,14 @@ public final class KeyCensus {
             return;
         }
         long layout = Record.layout(record);
-        double bytes = hidesCompression
+        long bytes = hidesCompression
                 ? partition.memory().plainBytes(record) + ClassLedger.INDEX_BYTES
                 : partition.classes.bytes(record);
         into.of(reader.prefixOf(db, Record.keyAddress(record, layout), Record.keyLength(layout)))
+                .saw(reader.keyBit(), bytes)
                 .add(Figure.KEYS, 1)
-                .add(Figure.BYTES, bytes)
-                .add(Figure.UNEVICTABLE_BYTES, isEvictable(partition.evictor().policy(), record) ? 0 : bytes);
+                .add(Figure.BYTES, (double) bytes)
+                .add(Figure.UNEVICTABLE_BYTES, isEvictable(partition.evictor().policy(), record) ? 0 : (double) bytes);
     }
 
     private boolean isEvictable(EvictionPolicy policy, long record) {

@@ -50,6 +50,11 @@ class PrefixSampleTest {
             商品:17 商品:*
             सत्र:1 सत्र:*
             oauth2client:1 oauth2client:*
+            prod:oauth2client:7 prod:oauth2client:*
+            prod:ec2:7 prod:ec2:*
+            prod:2fa:code:7 prod:2fa:code:*
+            prod:ec2 prod:*
+            session:7hG2kLm0Pq:cart session:*
             shop24de:page:1 shop24de:page:*
             2fa:code:1 2fa:code:*
             GetUserByIdDTOCache::1 GetUserByIdDTOCache::*
@@ -69,6 +74,8 @@ class PrefixSampleTest {
             session:BASE64 session:*
             session:URL64 session:*
             session:BINARY session:*
+            session:WORD7WORD:cart session:*
+            session:URL64:cart session:*
             session_UUID session_*
             SampleInstanceUUID SampleInstance*
             HEX:cart *

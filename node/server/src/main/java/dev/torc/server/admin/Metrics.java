@@ -26,11 +26,12 @@ import dev.torc.memory.Heap;
 import dev.torc.store.KeyCensus.Group;
 import dev.torc.store.KeyClass;
 import dev.torc.store.Keyspace;
-import dev.torc.store.prefixes.Prefix;
-import java.util.LinkedHashMap;
+import dev.torc.store.prefixes.Figure;
+import dev.torc.store.prefixes.PrefixTotals;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -350,19 +351,21 @@ final class Metrics {
 
     /** A scraper is no ACL user, so the labels omit identifiers. */
     private static void largestKeys(KeyClass keyClass, List<Group> groups, Exposition out) {
-        Map<List<String>, Long> bytesByLabels = new LinkedHashMap<>();
-        groups.forEach(group -> bytesByLabels.merge(
-                List.of("db" + group.db(), Prefix.firstWord(group.name())), group.bytes(), Long::sum));
-        bytesByLabels.forEach((labels, bytes) -> out.gauge(
+        PrefixTotals words = PrefixTotals.publicWords(
+                groups.stream()
+                        .map(group -> Map.entry(group.prefix(), group.sums()))
+                        .toList(),
+                Set.of());
+        words.forEach((word, sums) -> out.gauge(
                 "torc_largest_keys_bytes",
                 "Bytes of the largest keys and prefixes of a class that uses too much memory",
-                bytes,
+                (double) sums.get(Figure.BYTES),
                 "class",
                 keyClass.name().toLowerCase(Locale.ROOT),
                 "db",
-                labels.getFirst(),
+                "db" + word.db(),
                 "keys",
-                labels.getLast()));
+                word.text()));
     }
 
     private void memory(Exposition out) {

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The metrics by key prefix. A scraper is no ACL user, so a label has only the prefix's first word. A replica exports
- * only its reads, so that sums over all nodes are right.
+ * The metrics by key prefix. A scraper is no ACL user, so the labels are {@link PrefixTotals#publicWords}. A replica
+ * exports only its reads, so that sums over all nodes are right.
  */
 final class PrefixMetrics {
     /** The labels besides each database's remainder. */
@@ -54,13 +54,9 @@ final class PrefixMetrics {
     }
 
     private static List<Map.Entry<Prefix, Sums>> labeled(PrefixTotals totals, Set<Prefix> known) {
-        PrefixTotals words = new PrefixTotals();
+        PrefixTotals words = PrefixTotals.publicWords(totals.rows(), known);
         Sums total = new Sums();
-        for (Map.Entry<Prefix, Sums> row : totals.rows()) {
-            words.add(
-                    new Prefix(row.getKey().db(), Prefix.firstWord(row.getKey().text())), row.getValue());
-            total.add(row.getValue(), 1);
-        }
+        words.forEach((_, sums) -> total.add(sums, 1));
         Set<Prefix> chosen = words.unmerged().stream()
                 .filter(row -> !row.getKey().isRemainder())
                 .sorted(Comparator.comparingDouble(

@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,15 +62,19 @@ class AdminServerTest {
         }
     }
 
+    private static String thirtyKeys(String prefix) {
+        return IntStream.range(0, 30).mapToObj(i -> " " + prefix + i).collect(Collectors.joining());
+    }
+
     @Test
     void prefixLabelsAreBoundedAndOmitIdentifiers() throws Exception {
         try (TestClient client = server.connect()) {
             for (int i = 0; i < 60; i++) {
-                client.ask("GET app" + (char) ('a' + i / 10) + (char) ('a' + i % 10) + ":page:1");
+                client.ask("MGET" + thirtyKeys("app" + (char) ('a' + i / 10) + (char) ('a' + i % 10) + ":page:"));
             }
             client.ask("SET user:alice:cart x");
             for (int i = 0; i < 10; i++) {
-                client.ask("MGET user:alice:cart user:bob:cart");
+                client.ask("MGET user:alice:cart" + thirtyKeys("user:bob:"));
             }
         }
 
@@ -83,18 +89,21 @@ class AdminServerTest {
                 .samples();
         assertThat(misses).hasSize(PrefixMetrics.MAX_LABELS + 1);
         assertThat(misses.stream().mapToDouble(PrometheusText.Sample::value).sum())
-                .isEqualTo(70);
+                .isEqualTo(70 * 30);
     }
 
     @Test
-    void aNameWithADigitHasALabelButATokenDoesNot() throws Exception {
+    void aSharedNameHasALabelButABusyTokenDoesNot() throws Exception {
         try (TestClient client = server.connect()) {
-            client.ask("MSET oauth2client:alice x 7hG2kLm0Pq:cart x");
+            client.ask("MSET" + thirtyKeys("oauth2client:alice:").replaceAll("(\\S+)", "$1 x"));
+            client.ask("MSET kalomira:cart x kalomira:user x");
+            client.ask("MGET" + " kalomira:cart".repeat(1_000));
         }
 
-        assertThat(get("/metrics").body())
-                .contains("torc_prefix_keys{db=\"db0\",prefix=\"oauth2client:*\"} 1\n")
-                .doesNotContain("alice", "7hG2kLm0Pq");
+        assertThat(get("/metrics").body().lines().filter(line -> line.startsWith("torc_prefix_keys")))
+                .containsExactlyInAnyOrder(
+                        "torc_prefix_keys{db=\"db0\",prefix=\"oauth2client:*\"} 30",
+                        "torc_prefix_keys{db=\"db0\",prefix=\"*\"} 3");
     }
 
     @Test

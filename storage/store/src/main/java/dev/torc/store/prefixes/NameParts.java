@@ -46,6 +46,9 @@ public final class NameParts {
     /** Whether the name has a byte that is not printable. */
     boolean isBinary;
 
+    /** The bytes in {@link #name}, and how many of them are text. */
+    private int copied;
+
     private int length;
 
     /** Whether an identifier follows the first {@link #length} bytes. */
@@ -73,8 +76,8 @@ public final class NameParts {
     }
 
     private void beginCopied(int keyLength) {
-        int copied = Math.min(keyLength, name.length);
-        headerBytes = skipSerialized(copied);
+        copied = Math.min(keyLength, name.length);
+        headerBytes = skipSerialized();
         length = headerBytes;
         while (length < copied && characterBytes(length, copied) > 0) {
             length += characterBytes(length, copied);
@@ -101,7 +104,7 @@ public final class NameParts {
     }
 
     /** Replaces the header of a serialized string, and returns its length; 0 if there is none. */
-    private int skipSerialized(int copied) {
+    private int skipSerialized() {
         int header = SERIALIZED.length + 2;
         if (copied < header || !Arrays.equals(name, 0, SERIALIZED.length, SERIALIZED, 0, SERIALIZED.length)) {
             return 0;
@@ -177,6 +180,22 @@ public final class NameParts {
     /** Whether the part's word is hexadecimal, and too long to be so by chance. */
     boolean isDigest() {
         return end - wordStart >= UUID_GROUP_BYTES && isHex(wordStart, end);
+    }
+
+    /** Whether the part's word has letters and at most one number of up to two digits, like ec2 or oauth2client. */
+    boolean isWordWithNumber() {
+        int from = skip(wordStart, false);
+        int to = skip(from, true);
+        return to - from <= 2 && to - from < end - wordStart && skip(to, false) == end;
+    }
+
+    /** Returns one of 64 bits, which is the same whenever this name is read. */
+    long nameBit() {
+        long hash = 0;
+        for (int i = 0; i < copied; i++) {
+            hash = (Long.rotateLeft(hash, 23) ^ name[i]) * 0x9E3779B97F4A7C15L;
+        }
+        return 1L << ((hash ^ hash >>> 32) * 0xD6E8FEB86659FD93L >>> 58);
     }
 
     /** Whether the part is the number in {@code :1:}, with which Django begins its keys. */

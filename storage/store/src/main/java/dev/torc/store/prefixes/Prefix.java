@@ -3,6 +3,8 @@ package dev.torc.store.prefixes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -15,15 +17,19 @@ public record Prefix(int db, String text, boolean isSerialized) {
     /** The text of the prefix that includes all others. Its row is a database's remainder. */
     public static final String REMAINDER = "*";
 
+    /** Django's version, if any, and a word between its separators. */
+    private static final Pattern FIRST_WORD =
+            Pattern.compile("(:\\d\\d?:)?[:_./{}-]*([\\p{L}\\p{M}\\p{N}]+[:_./{}-]*)?");
+
     public Prefix(int db, String text) {
         this(db, text, false);
     }
 
-    /**
-     * Returns a prefix or key name up to its first word, such as {@code cart:*}. Any later word may identify a user.
-     */
-    public static String firstWord(String name) {
-        return FirstWord.of(name);
+    /** Returns this prefix up to its first word, such as {@code shop:*} for {@code shop:cart:*}. */
+    Prefix firstWord() {
+        Matcher word = FIRST_WORD.matcher(text);
+        int end = word.lookingAt() ? word.end() : 0;
+        return new Prefix(db, end == text.length() ? text : text.substring(0, end) + "*");
     }
 
     public boolean isRemainder() {

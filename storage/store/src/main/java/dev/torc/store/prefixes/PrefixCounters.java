@@ -84,7 +84,7 @@ public final class PrefixCounters {
             PrefixTotals.Sums sums = null;
             for (Figure figure : Figure.COUNTERS) {
                 if (row.counts[figure.ordinal()] > 0) {
-                    sums = (sums == null ? read.of(row.prefix()) : sums)
+                    sums = (sums == null ? read.of(row.prefix()).saw(row.keyBits, 0) : sums)
                             .add(figure, (double) row.counts[figure.ordinal()]);
                 }
             }

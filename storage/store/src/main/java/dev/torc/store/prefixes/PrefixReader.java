@@ -44,6 +44,11 @@ public final class PrefixReader {
         return prefix(db);
     }
 
+    /** Returns the bit that stands for the last key in {@link PrefixTotals.Sums#saw}. */
+    public long keyBit() {
+        return parts.nameBit();
+    }
+
     private Prefix prefix(int db) {
         return new Prefix(db, new String(text, 0, length, StandardCharsets.UTF_8), isSerialized);
     }
@@ -100,20 +105,21 @@ public final class PrefixReader {
 
     /**
      * Whether the part's identifier belongs to an application's name, as in {@code app-12:}, {@code db0:} or
-     * {@code oauth2client:}. If such first parts are identifiers after all, their many small prefixes are merged.
+     * {@code prod:ec2:}. If such parts are identifiers after all, their many small prefixes are merged.
      */
     private boolean isNumberedName(int words) {
         int bytes = parts.end - parts.wordStart;
         if (bytes == 0 || !parts.isFollowedBy(':')) {
             return false;
         }
-        if (words == 0) {
-            return parts.type != NameParts.Type.NUMBER && bytes <= MAX_NAMESPACE_BYTES && !parts.isDigest();
+        if (parts.type != NameParts.Type.NUMBER) {
+            return bytes <= MAX_NAMESPACE_BYTES && !parts.isDigest() && (words == 0 || parts.isWordWithNumber());
+        }
+        if (words == 0 || bytes > 2) {
+            return false;
         }
         byte before = parts.name[parts.wordStart - 1];
-        return parts.type == NameParts.Type.NUMBER
-                && bytes <= 2
-                && (isOfWord(before) || before == '-' || before == '_');
+        return isOfWord(before) || before == '-' || before == '_';
     }
 
     /** Shorter words and those with capitals or digits are often pieces of a Base64 token. */

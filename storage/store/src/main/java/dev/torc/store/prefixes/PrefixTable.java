@@ -24,6 +24,9 @@ final class PrefixTable {
         /** By {@link Figure#ordinal}: the weight of the samples that {@link #counts} does not include yet. */
         final long[] sampled = new long[Figure.COUNTERS.size()];
 
+        /** See {@link PrefixTotals.Sums#saw}. */
+        long keyBits;
+
         private final byte[] text;
         private int length;
         private int db;
@@ -57,6 +60,8 @@ final class PrefixTable {
                 counts[i] = 0;
                 sampled[i] = 0;
             }
+            other.keyBits |= keyBits;
+            keyBits = 0;
         }
     }
 
@@ -86,6 +91,7 @@ final class PrefixTable {
         spare.length = reader.length;
         spare.isSerialized = reader.isSerialized;
         spare.db = db;
+        spare.keyBits = reader.keyBit();
         (Math.abs(weight) == 1 ? spare.counts : spare.sampled)[figure.ordinal()] = weight;
         while (displaces()) {
             spare.length = PrefixReader.shorten(spare.text, spare.length);
@@ -135,6 +141,7 @@ final class PrefixTable {
         for (Row row : rows()) {
             Arrays.fill(row.counts, 0);
             Arrays.fill(row.sampled, 0);
+            row.keyBits = 0;
         }
         Arrays.fill(ranks, 0);
     }

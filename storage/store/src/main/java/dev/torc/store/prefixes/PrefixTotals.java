@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntToDoubleFunction;
 
@@ -36,11 +37,17 @@ public final class PrefixTotals {
     private static final double MIN_TOTAL = 500;
 
     private static final double MIN_TOTAL_BYTES = 1 << 20;
+
+    /** The memory that makes a name public even if few keys share it, as with a queue. */
+    private static final long PUBLIC_BYTES = 1 << 20;
+
     private static final Figure[] FIGURES = Figure.values();
 
     /** The figures of a prefix. They are fractional while samples are being summed. */
     public static final class Sums {
         private final double[] values = new double[FIGURES.length];
+        private long keyBits;
+        private long seenBytes;
 
         public long get(Figure figure) {
             return Math.max(0, Math.round(values[figure.ordinal()]));
@@ -51,7 +58,24 @@ public final class PrefixTotals {
             return this;
         }
 
+        /**
+         * Records keys that were really seen. Unlike the figures, these are never extrapolated, so they are lower
+         * bounds however rarely or often a key is sampled.
+         *
+         * @param bits the {@link PrefixReader#keyBit} of each key. Different bits prove different keys
+         */
+        public Sums saw(long bits, long bytes) {
+            keyBits |= bits;
+            seenBytes += bytes;
+            return this;
+        }
+
+        private boolean isPublic() {
+            return Long.bitCount(keyBits) >= MANY_KEYS || seenBytes >= PUBLIC_BYTES;
+        }
+
         public void add(Sums other, double factor) {
+            saw(other.keyBits, other.seenBytes);
             for (int i = 0; i < values.length; i++) {
                 values[i] += factor * other.values[i];
             }
@@ -103,6 +127,22 @@ public final class PrefixTotals {
     /** Returns what {@link #forEach} visits. Nodes send these, so that all shards' prefixes are merged alike. */
     public List<Map.Entry<Prefix, Sums>> unmerged() {
         return List.copyOf(byPrefix.entrySet());
+    }
+
+    /**
+     * Shortens rows to their first word, for readers who may not see keys. Any later word may identify a user, and so
+     * may the first. It therefore counts in the remainder unless {@value #MANY_KEYS} different keys or
+     * {@value #PUBLIC_BYTES} bytes were seen under it, whatever it looks like.
+     *
+     * @param published first words that have passed this test before
+     */
+    public static PrefixTotals publicWords(List<Map.Entry<Prefix, Sums>> rows, Set<Prefix> published) {
+        PrefixTotals words = new PrefixTotals();
+        rows.forEach(row -> words.add(row.getKey().firstWord(), row.getValue()));
+        PrefixTotals shown = new PrefixTotals();
+        words.forEach((word, sums) -> shown.add(
+                sums.isPublic() || published.contains(word) ? word : new Prefix(word.db(), Prefix.REMAINDER), sums));
+        return shown;
     }
 
     private void trim() {
