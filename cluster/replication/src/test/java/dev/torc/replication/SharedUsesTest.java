@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,37 @@ class SharedUsesTest {
             });
 
             assertThat(two.ask("object freq key:0")).isEqualTo(unread);
+        }
+    }
+
+    @Test
+    void anIdlePrimaryMakesRoomForTheValuesThatItsReplicaReadsInParts(@TempDir Path directory) throws IOException {
+        String[] settings = {"maxmemory-policy allkeys-lru", "compression yes", "repl-ping-replica-period 3600"};
+        int values = 20;
+        try (Node primary = new Node(directory, "primary", settings);
+                Node replica = new Node(directory, "replica", settings)) {
+            primary.ask("debug populate 30000 key 100");
+            for (int i = 0; i < values; i++) {
+                primary.ask("setbit bits:" + i + " 800000 1");
+            }
+            replica.follow(primary);
+            for (Node node : List.of(primary, replica)) {
+                FollowTest.awaitTrue(() -> node.info("compressed_keys").equals("" + values)
+                        && node.info("compression_in_progress").equals("0"));
+            }
+            long limit = Long.parseLong(primary.info("used_memory"));
+            primary.ask("config set maxmemory " + limit);
+            replica.ask("config set maxmemory " + limit);
+
+            FollowTest.awaitTrue(() -> {
+                for (int i = 0; i < values; i++) {
+                    replica.ask("getbit bits:" + i + " 7");
+                }
+                return replica.info("compressed_keys").equals("0");
+            });
+
+            assertThat(Long.parseLong(replica.info("used_memory"))).isLessThan(limit * 102 / 100);
+            assertThat(Long.parseLong(primary.info("evicted_keys"))).isGreaterThan(5_000);
         }
     }
 }

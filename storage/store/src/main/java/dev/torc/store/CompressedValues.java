@@ -47,9 +47,26 @@ final class CompressedValues {
     }
 
     /** Counts a lookup of a plain value. A compressed one counts only if it is {@linkplain #usedBy needed}. */
-    void used(long hash, long record) {
-        if (queue != null && !Record.isCompressed(record)) {
-            queue.used(hash, record);
+    void used(int db, Key key, long record) {
+        if (queue != null && !Record.isCompressed(record) && queue.used(key.hash(), record)) {
+            askPrimaryForRoom(db, key);
+        }
+    }
+
+    /**
+     * A replica cannot evict, and is as full as its primary. It gets the room for a costly value when the primary keeps
+     * the same value plain, so it asks for that for as long as the value is in use.
+     */
+    private void askPrimaryForRoom(int db, Key key) {
+        if (keyspace.isHeld(Keyspace.Hold.REPLICA)) {
+            keyspace.sharedUses().readAtCost(partition.number(), db, key);
+        }
+    }
+
+    /** Takes another node's {@link #askPrimaryForRoom}. */
+    void usedByReplica(long hash, long record) {
+        if (queue != null && !keyspace.isHeld(Keyspace.Hold.REPLICA)) {
+            queue.usedByReplica(hash, record);
         }
     }
 
@@ -150,7 +167,10 @@ final class CompressedValues {
      */
     long forReading(int db, Key key, long record, boolean mayReplace) {
         reads++;
-        return mayReplace ? promote(db, key, record) : record;
+        if (queue != null && queue.isCostly(key.hash())) {
+            askPrimaryForRoom(db, key);
+        }
+        return mayReplace ? promote(db, key.hash(), record) : record;
     }
 
     /** Counts a search result as a use of its value, which becomes plain once it is hot. */
@@ -159,7 +179,7 @@ final class CompressedValues {
             queue.used(key.hash(), record);
         }
         if (Record.isCompressed(record)) {
-            promote(db, key, record);
+            promote(db, key.hash(), record);
         }
     }
 
@@ -168,54 +188,59 @@ final class CompressedValues {
         if (!Record.isCompressed(record) || !HashDraft.takes(record)) {
             return false;
         }
-        return !prefersPlain(key, record)
-                || keyspace.memory().isShortOf(partition.memory().plainBytes(record) + spareBytes(key));
+        return !prefersPlain(key.hash(), record)
+                || keyspace.memory().isShortOf(partition.memory().plainBytes(record) + spareBytes(key.hash()));
     }
 
-    private boolean prefersPlain(Key key, long record) {
-        return queue == null ? keyspace.memory().hasPlentyOfRoom(Record.stringLength(record)) : queue.isHot(key.hash());
+    private boolean prefersPlain(long hash, long record) {
+        return queue == null ? keyspace.memory().hasPlentyOfRoom(Record.stringLength(record)) : queue.isHot(hash);
     }
 
     /**
      * Returns how much memory must stay free when a value becomes plain. It is negative if colder entries may be
-     * evicted instead, which the next commands do: for a costly value, or in a cache that evicts anyway. A replica
-     * cannot evict, and is as full as its primary, so its costly values take the excess that it tolerates.
+     * evicted instead, which the next commands do: for a costly value, or in a cache that evicts anyway. A replica's
+     * costly values may take the excess that it tolerates, until its primary has {@linkplain #askPrimaryForRoom made
+     * room}.
      */
-    private long spareBytes(Key key) {
+    private long spareBytes(long hash) {
         KeyspaceMemory memory = keyspace.memory();
         long headroom = memory.maxmemory() / Compression.HEADROOM_SHARE;
-        if (queue != null && keyspace.isHeld(Keyspace.Hold.REPLICA) && queue.isCostly(key.hash())) {
+        if (queue != null && keyspace.isHeld(Keyspace.Hold.REPLICA) && queue.isCostly(hash)) {
             return -headroom;
         }
         boolean mayEvict = queue != null
                 && memory.canEvict()
-                && (queue.isCostly(key.hash()) || partition.stats().evicted() > 0);
+                && (queue.isCostly(hash) || partition.stats().evicted() > 0);
         return mayEvict ? -headroom - StoredForm.MAX_LENGTH : headroom;
     }
 
-    private long promote(int db, Key key, long record) {
-        if (!prefersPlain(key, record)) {
+    /** Makes a compressed record plain if it should be and there is room, and returns the key's record. */
+    long promote(int db, long hash, long record) {
+        if (!prefersPlain(hash, record)) {
             return record;
         }
         KeyspaceMemory memory = keyspace.memory();
-        long bytes = partition.memory().plainBytes(record);
-        if (!memory.tryReserveRoom(bytes, spareBytes(key))) {
+        long growth = Math.max(0, partition.memory().plainBytes(record) - Record.storedLength(record));
+        if (!memory.tryReserveRoom(growth, spareBytes(hash))) {
             return record;
         }
         try {
-            return inflate(db, key, record);
+            return inflate(db, hash, record);
         } finally {
-            memory.releaseRoom(bytes);
+            memory.releaseRoom(growth);
         }
     }
 
     /** Returns a key's record with a plain value, which may replace the given one. */
     long inflate(int db, Key key, long record) {
-        if (record == 0 || !Record.isCompressed(record)) {
-            return record;
-        }
+        return record != 0 && Record.isCompressed(record) ? inflate(db, key.hash(), record) : record;
+    }
+
+    private long inflate(int db, long hash, long record) {
         try (decompressed) {
-            return inflate(db, key, record, decompressed.plainAddress(keyspace, record), Record.stringLength(record));
+            long plain = decompressed.plainAddress(keyspace, record);
+            return inflated(
+                    db, hash, record, copy(record, plain, Record.stringLength(record), Record.expireAtMs(record), 0));
         }
     }
 

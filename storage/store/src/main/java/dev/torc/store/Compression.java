@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * ({@link HashDraft}).
  *
  * <p>One rule keeps compression from costing more than it saves: a value stays plain while it is {@linkplain HotValues
- * hot}. Colder entries are evicted for it if need be, but hot values are compressed before a write is refused.
+ * hot}. Colder entries are evicted for it if need be, but hot values are compressed before a write is refused. A
+ * replica cannot evict, so its primary applies the rule for it ({@link SharedUses}).
  *
  * <h2>When memory is short</h2>
  *
@@ -125,8 +126,8 @@ public final class Compression {
     final AtomicLong pendingBytes = new AtomicLong();
 
     final Keyspace keyspace;
-    final HotBudget frequent = new HotBudget(() -> hotLimitBytes(false));
-    final HotBudget costly = new HotBudget(() -> hotLimitBytes(true));
+    final HotBudget frequent = new HotBudget(_ -> frequentLimitBytes());
+    final HotBudget costly = new HotBudget(this::costlyLimitBytes);
     private final CompressionNote note;
     private final KeyspaceMemory memory;
     private final Host host;
@@ -288,18 +289,35 @@ public final class Compression {
         return memory.hasPlentyOfRoom(0) || dictionaries.count() > DictionaryUpkeep.MAX_DICTIONARIES / 2;
     }
 
-    /** Hot values may exceed free memory only if eviction can pay for them. A replica's primary evicts for it. */
-    private long hotLimitBytes(boolean isCostly) {
+    /**
+     * Costly values may take whatever eviction can free, as they would without compression. Those that are not proven
+     * stop at half of the cache, because a scan with two commands per key looks the same. A replica's primary evicts
+     * for it.
+     */
+    private long costlyLimitBytes(boolean isProven) {
+        if (memory.maxmemory() == 0) {
+            return Long.MAX_VALUE;
+        }
+        long free = memory.maxmemory() - memory.usedBytes();
+        long room = costly.bytes() + free - headroom();
+        if (!memory.canEvict() && !keyspace.isHeld(Keyspace.Hold.REPLICA)) {
+            return room;
+        }
+        return isProven ? room + memory.evictableBytes() : Math.max(room, (free + memory.evictableBytes()) / 2);
+    }
+
+    /**
+     * On a replica, frequently read values leave room for the longest costly one, for which its primary has evicted.
+     */
+    private long frequentLimitBytes() {
         long limit = memory.maxmemory();
         if (limit == 0) {
             return Long.MAX_VALUE;
         }
-        boolean mayEvict = memory.canEvict() || keyspace.isHeld(Keyspace.Hold.REPLICA);
-        long room = (isCostly ? costly : frequent).bytes() + limit - memory.usedBytes() - headroom();
-        if (isCostly) {
-            return mayEvict ? Math.max(room, memory.bytesBesideState() / 2) : room;
-        }
-        return mayEvict ? limit / FREQUENT_SHARE : Math.min(room, limit / FREQUENT_SHARE);
+        long spare =
+                keyspace.isHeld(Keyspace.Hold.REPLICA) ? Math.max(0, StoredForm.MAX_LENGTH - headroom()) : headroom();
+        long room = frequent.bytes() + limit - memory.usedBytes() - spare;
+        return memory.canEvict() ? limit / FREQUENT_SHARE : Math.min(room, limit / FREQUENT_SHARE);
     }
 
     void tried(int length, boolean hasShrunk) {
@@ -390,9 +408,8 @@ public final class Compression {
     /** Runs once per second, on the thread that calls {@link #work}. */
     public void tick() {
         boolean decays = ++ticks % TICKS_PER_DECAY == 0;
-        boolean frequentDecay = frequent.takeCrowded() || decays;
-        boolean costlyDecay = costly.takeCrowded() || decays;
-        forEachQueue(queue -> queue.tick(frequentDecay, costlyDecay));
+        boolean isCrowded = frequent.takeCrowded();
+        forEachQueue(queue -> queue.tick(decays, isCrowded));
         keyspace.forEachPartition(partition -> partition.compressed().releaseBuffer());
         dictionaries.freeUnused();
         long evicted = evictedKeys();

@@ -69,13 +69,13 @@ final class CompressionQueue {
 
     // ---- on the request path
 
-    void used(long hash, long record) {
+    /** Returns the result of {@link HotValues#count}, or false if the use is not counted. */
+    boolean used(long hash, long record) {
         boolean isCompressed = Record.isCompressed(record);
-        if ((isCompressed || !compression.feedback.isResting())
+        return (isCompressed || !compression.feedback.isResting())
                 && hot.samples()
-                && (isCompressed || isPlainCandidate(record))) {
-            hot.count(hash, partition.compressed().compressibleLength(record), false);
-        }
+                && (isCompressed || isPlainCandidate(record))
+                && hot.count(hash, partition.compressed().compressibleLength(record), false);
     }
 
     /** Counts a command's use of a compressed value. Whatever else the command does to that value adds nothing. */
@@ -89,6 +89,19 @@ final class CompressionQueue {
     /** Counts a change or a partial read that compression has made more expensive. */
     void usedAtCost(long hash, int length) {
         hot.count(hash, length, true);
+    }
+
+    /**
+     * Counts a replica's costly use as one of this node, and has the compressor make the value plain once it is hot.
+     */
+    void usedByReplica(long hash, long record) {
+        int length = partition.compressed().compressibleLength(record);
+        if (compression.takesLength(length)) {
+            usedAtCost(hash, length);
+            if (Record.isCompressed(record) && isCostly(hash) && add(hash)) {
+                compression.hurry();
+            }
+        }
     }
 
     /** Takes a compressed record that is about to become plain. It is known to shrink, so it is never skipped. */
@@ -141,7 +154,7 @@ final class CompressionQueue {
     }
 
     boolean isCostly(long hash) {
-        return hot.isCostly(hash);
+        return hot.isCostly(hash) && !compression.isForced();
     }
 
     /** Returns false if the key has just been added. */
@@ -270,13 +283,10 @@ final class CompressionQueue {
     }
 
     /** Runs once per second. */
-    void tick(boolean frequentDecay, boolean costlyDecay) {
+    void tick(boolean decays, boolean isCrowded) {
         probesLeft = PROBES_PER_TICK;
-        if (frequentDecay) {
-            hot.decay(false);
-        }
-        if (costlyDecay) {
-            hot.decay(true);
+        if (decays || isCrowded) {
+            hot.decay(decays);
         }
         if (!compression.feedback.isResting()) {
             scanIfSkipped();

@@ -5,7 +5,10 @@ import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.Feedback;
 import dev.torc.store.compression.StoredForm;
 
-/** Compresses the next few values of a partition. The lock is held only to copy a value out and to swap it back in. */
+/**
+ * Compresses the next few values of a partition. The lock is held only to copy a value out and to swap it back in. A
+ * queued value that a replica has made hot becomes plain instead.
+ */
 final class CompressionStep {
     /** A step takes about half a millisecond. */
     private static final int MAX_BYTES = 32 << 10;
@@ -50,6 +53,9 @@ final class CompressionStep {
             boolean isFromWrite = queue.isNextFromWrite();
             long hash = queue.remove();
             for (int db = 0; db < compression.keyspace.databases(); db++) {
+                if (queue.isCostly(hash)) {
+                    promote(db, hash);
+                }
                 long record = candidate(queue, db, hash);
                 if (record != 0) {
                     compress(queue, db, hash, record, isFromWrite);
@@ -59,6 +65,14 @@ final class CompressionStep {
         partition.memory().publishNow();
         if (plainBytes > 0) {
             compression.stepped(plainBytes, savedBytes);
+        }
+    }
+
+    /** Without room the value stays compressed, and the replica asks again. */
+    private void promote(int db, long hash) {
+        long record = partition.index(db) instanceof Index index ? index.recordWithHash(hash) : 0;
+        if (record != 0 && Record.isCompressed(record) && partition.compressed().promote(db, hash, record) != record) {
+            bytes = MAX_BYTES; // the step ends, so that the lock is held for only one decompression
         }
     }
 

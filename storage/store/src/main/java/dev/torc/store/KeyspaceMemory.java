@@ -257,9 +257,9 @@ public final class KeyspaceMemory {
         return maxmemory == 0 || used.get() + bytes < maxmemory * NEARLY_FULL;
     }
 
-    /** Returns how much of the limit is free or holds something that a policy may evict. */
-    long bytesBesideState() {
-        return maxmemory - used.get() + sizes.total();
+    /** Returns the most that eviction can free, which is everything but state. */
+    long evictableBytes() {
+        return sizes.total();
     }
 
     /** Whether a limit leaves any room for values, beside the index and the heaps, which compression cannot shrink. */

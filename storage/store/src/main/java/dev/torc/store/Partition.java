@@ -330,7 +330,7 @@ public final class Partition extends PartitionCounters {
                 }
             }
             if (keyspace.compression() != null) {
-                compressed.used(key.hash(), record);
+                compressed.used(db, key, record);
                 offloaded.used(record);
             }
         }
@@ -369,12 +369,15 @@ public final class Partition extends PartitionCounters {
                 || Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, atMs);
     }
 
-    /** Counts another node's read of a key for eviction, and has no other effect. */
-    void touch(int db, Key key, long nowMs) {
+    /** Counts another node's read of a key for eviction, and a costly one for compression too. */
+    void touch(int db, Key key, long nowMs, boolean isCostly) {
         long slot = observe(db, key);
         if (slot != 0) {
             long value = Memory.getLong(slot);
             Index.setState(slot, value, evictor.onHit(Index.state(value), key.hash(), nowMs));
+            if (isCostly) {
+                compressed.usedByReplica(key.hash(), Index.recordAt(slot));
+            }
         }
     }
 

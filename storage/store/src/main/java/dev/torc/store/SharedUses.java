@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Reports are hints: they bypass the journal, and a full batch takes no more. Each is a database and a length, as two
  * big-endian bytes each, and the key. A hash would not do, because each node has its own seed.
  *
+ * <p>A replica also reports the values that it needs in plain form, and marks these reports as {@link #COSTLY}. The
+ * primary then keeps them plain too and evicts for them, which frees the same room on the replica.
+ *
  * <p>A read notes its key under the partition lock that it already holds. The links gather these notes, and skip a
  * locked partition, because a long script must not delay heartbeats or acknowledgements.
  */
@@ -25,6 +28,12 @@ public final class SharedUses {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int KEY_BYTES_MAX = 1 << 10;
     private static final int HEADER_BYTES = 2 * Character.BYTES;
+
+    /**
+     * A flag in a report's database. Version 1.2.0 skips such a report, because it has no such database. With more
+     * databases than this, nothing is flagged.
+     */
+    private static final int COSTLY = 0x8000;
 
     private final Keyspace keyspace;
 
@@ -41,11 +50,11 @@ public final class SharedUses {
         this.keyspace = keyspace;
     }
 
-    /** Returns whether this node may have to evict soon. */
+    /** Returns whether this node may have to evict soon, if only to make compressed values plain. */
     public boolean areNeeded() {
         long limit = keyspace.memory().maxmemory();
         return limit != 0
-                && keyspace.memory().usedBytes() > limit / 4 * 3
+                && keyspace.memory().plainBytesNow() > limit / 4 * 3
                 && keyspace.partition(0).evictor().policy() != EvictionPolicy.NOEVICTION;
     }
 
@@ -62,6 +71,15 @@ public final class SharedUses {
             Memory.copy(key.address(), reports.array(), reports.arrayOffset() + reports.position(), key.length());
             reports.position(reports.position() + key.length());
         }
+    }
+
+    /** Notes a read, in a locked partition, of a value that is too costly to keep compressed. */
+    void readAtCost(int partition, int db, Key key) {
+        read(partition, db | costlyFlag(), key);
+    }
+
+    private int costlyFlag() {
+        return keyspace.databases() <= COSTLY ? COSTLY : 0;
     }
 
     private synchronized byte[] takeFor(Peer peer) {
@@ -110,11 +128,12 @@ public final class SharedUses {
     public final class Peer implements AutoCloseable {
         private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
 
-        /** These three belong to the thread that calls {@link #receive}. */
+        /** These four belong to the thread that calls {@link #receive}. */
         private final ReadAhead ahead = new ReadAhead(keyspace);
 
         private final Key[] keys = new Key[ReadAhead.KEYS_MAX];
         private final int[] dbs = new int[ReadAhead.KEYS_MAX];
+        private final boolean[] areCostly = new boolean[ReadAhead.KEYS_MAX];
 
         private Peer() {
             Arrays.setAll(keys, _ -> new Key());
@@ -144,13 +163,15 @@ public final class SharedUses {
             int count = 0;
             boolean isWellFormed = true;
             while (isWellFormed && count < keys.length && reports.remaining() >= HEADER_BYTES) {
-                int db = reports.getChar();
+                int flagged = reports.getChar();
+                int db = flagged & ~costlyFlag();
                 int keyBytes = reports.getChar();
                 isWellFormed = keyBytes <= reports.remaining();
                 if (isWellFormed) {
                     Key key = keys[count].set(address + reports.position(), keyBytes, keyspace.hasher());
                     reports.position(reports.position() + keyBytes);
                     if (db < keyspace.databases()) {
+                        areCostly[count] = db != flagged;
                         dbs[count++] = db;
                         ahead.add(db, key.hash());
                     }
@@ -159,18 +180,18 @@ public final class SharedUses {
             ahead.run();
             for (int i = 0; i < count; i++) {
                 ahead.hint(i, keys[i]);
-                touch(dbs[i], keys[i], nowMs);
+                touch(dbs[i], keys[i], nowMs, areCostly[i]);
             }
             return isWellFormed;
         }
 
-        private void touch(int db, Key key, long nowMs) {
+        private void touch(int db, Key key, long nowMs, boolean isCostly) {
             Partition partition = keyspace.partitionOf(key);
             if (!partition.tryLock()) {
                 return;
             }
             try {
-                partition.touch(db, key, nowMs);
+                partition.touch(db, key, nowMs, isCostly);
             } finally {
                 partition.unlock();
             }

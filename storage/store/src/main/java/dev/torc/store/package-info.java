@@ -37,8 +37,8 @@
  *
  * keyspace: finds, stores and deletes keys; creates the other rooms' objects, which reach each other through it
  *   shared  Keyspace Partition Databases DiscardedDatabases PartitionStats
- *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns SecondaryIndexes
- *   own     BulkLoad FormatLevel KeyGuard PartitionCheck PartitionCounters SharedUses
+ *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns SecondaryIndexes SharedUses
+ *   own     BulkLoad FormatLevel KeyGuard PartitionCheck PartitionCounters
  *   uses    records index editors walks expiry maxmemory ssd compression tags cuts changes sampling
  *
  * editors: read values, and change them in place

@@ -305,11 +305,11 @@ final class ReplicaSender implements AutoCloseable {
     /** Sends the frames that were read, and a heartbeat if it is time for one. */
     private void sendWhatIsDue(Feed feed, boolean busy, long nowNs) throws IOException {
         sendFrames();
+        sendUses(nowNs);
         boolean forDisk = takeDiskWish(feed.position());
         boolean asked = askToAcknowledge || forDisk;
         if (asked || nowNs - nextHeartbeatNs >= 0 || busy && nextHeartbeatNs - nowNs > BUSY_HEARTBEAT_NS) {
             askToAcknowledge = false;
-            sendUses(nowNs);
             heartbeat(feed.position(), asked, forDisk, nowNs, busy);
         }
         long committed = Math.min(feed.position(), connectedReplicas.committed());
@@ -321,10 +321,13 @@ final class ReplicaSender implements AutoCloseable {
         out.flush();
     }
 
-    /** Even an empty message is sent, because it asks for the replica's keys. */
+    /** Even an empty message is sent, because it asks for the replica's keys. An idle primary needs them too. */
     private void sendUses(long nowNs) throws IOException {
-        if (nowNs - nextUsesNs >= 0 && keyspace.sharedUses().areNeeded()) {
-            nextUsesNs = nowNs + BUSY_HEARTBEAT_NS / 2; // each confirmed write may ask for a heartbeat
+        if (nowNs - nextUsesNs < 0) {
+            return;
+        }
+        nextUsesNs = nowNs + BUSY_HEARTBEAT_NS / 2;
+        if (keyspace.sharedUses().areNeeded()) {
             byte[] keys = uses.take();
             body.append(keys, 0, keys.length);
             sendUnacknowledged(MessageType.USES);

@@ -6,6 +6,7 @@ import dev.torc.store.eviction.EvictionPolicy;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which values stay plain, and what is evicted for them. */
@@ -146,7 +147,7 @@ class HotValuesTest extends CompressionFixture {
     }
 
     @Test
-    void hotValuesLeaveHalfOfTheMemoryBesideStateToOthers() {
+    void aScanWithSeveralCommandsPerKeyLeavesHalfOfTheMemoryBesideStateToOthers() {
         memory.evictionPolicy(EvictionPolicy.VOLATILE_CACHE, 5, 10, 1, cache.nowMs());
         memory.maxmemory(4 << 20);
         for (int i = 0; i < 100; i++) {
@@ -159,11 +160,73 @@ class HotValuesTest extends CompressionFixture {
         }
         long keys = cache.keyspace().size();
 
-        for (int round = 0; round < 10; round++) {
+        for (int round = 0; round < 7; round++) {
             editHashes(100, "hget KEY n");
         }
 
         assertThat(compression.stats().keys()).isBetween(70L, 90L);
         assertThat(cache.keyspace().size()).isGreaterThan(keys / 2);
+    }
+
+    /** Fills 4 MB with 1 MB of state, cold cache entries, and hashes of 40 KB that compress to almost nothing. */
+    private void fillBesideState(int hashes, boolean areEvictable) {
+        memory.evictionPolicy(EvictionPolicy.VOLATILE_CACHE, 5, 10, 1, cache.nowMs());
+        memory.maxmemory(4 << 20);
+        cache.run("rpush", "state", "s".repeat(1 << 20));
+        for (int i = 0; i < hashes; i++) {
+            cache.run("hset", "h:" + i, "n", "1", "data", "milk".repeat(10_000));
+            if (areEvictable) {
+                cache.run("expire", "h:" + i, "100000");
+            }
+            compression.drain();
+        }
+        for (int i = 0; i < 25_000; i++) {
+            cache.run("set", "record:" + i, "r".repeat(100), "ex", "100000");
+        }
+        settle();
+        assertThat(memory.isShortOf(100_000)).isTrue();
+    }
+
+    /** Runs a command on all hashes four times per second, and returns the bytes that reads have decompressed. */
+    private long decompressedBytes(int seconds, int hashes, String command) {
+        long reads = compression.stats().reads();
+        for (int second = 0; second < seconds; second++) {
+            for (int pass = 0; pass < 4; pass++) {
+                editHashes(hashes, command);
+            }
+            compression.tick();
+            settle();
+        }
+        return (compression.stats().reads() - reads) * 40_000;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hget KEY n, 60, false", "hincrby KEY n 1, 60, false",
+        "hget KEY n, 60, true", "hget KEY n, 200, true"
+    })
+    void repeatedCommandsDecompressNothingHoweverMuchOfTheCacheTheirValuesTake(
+            String command, int hashes, boolean areEvictable) {
+        fillBesideState(hashes, areEvictable);
+        decompressedBytes(3, hashes, command);
+
+        assertThat(decompressedBytes(35, hashes, command)).isZero();
+
+        assertThat(compression.stats().keys()).isZero();
+        assertThat(memory.usedBytesNow()).isLessThan(memory.maxmemory() * 101 / 100);
+        assertThat(cache.run("exists", "state")).isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void hotStateThatDoesNotFitInPlainFormCausesNoOom() {
+        fillBesideState(200, false);
+
+        decompressedBytes(3, 200, "hget KEY n");
+
+        assertThat(editHashes(200, "hincrby KEY n 1")).isEqualTo(":2\r\n");
+        settle();
+        assertThat(editHashes(1, "rpush state " + "s".repeat(1 << 20))).isEqualTo(":2\r\n");
+        settle();
+        assertThat(memory.isShortOf(0)).isFalse();
     }
 }

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reading compressed values takes no memory that eviction cannot win back, and replies as a server without compression does. */
+/**
+ * Reading compressed values takes no memory that eviction cannot win back, and replies as a server without compression
+ * does.
+ */
 class CompressedReadsTest extends CompressionFixture {
     @ParameterizedTest
     @ValueSource(

@@ -1,21 +1,26 @@
 package dev.torc.store.compression;
 
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 /** The memory that one kind of {@link HotValues} may take in all partitions together. Thread-safe. */
 public final class HotBudget {
-    private final LongSupplier limitBytes;
+    @FunctionalInterface
+    public interface Limit {
+        /** @param isProven whether the value is hot already, or has been used more often than a scan would */
+        long bytes(boolean isProven);
+    }
+
+    private final Limit limitBytes;
     private final AtomicLong bytes = new AtomicLong();
     private volatile boolean isCrowded;
 
-    public HotBudget(LongSupplier limitBytes) {
+    public HotBudget(Limit limitBytes) {
         this.limitBytes = limitBytes;
     }
 
     /** Whether hot values may grow by so much. Threads that ask at once can exceed the budget by one value each. */
-    boolean admits(long moreBytes) {
-        long limit = limitBytes.getAsLong();
+    boolean admits(long moreBytes, boolean isProven) {
+        long limit = limitBytes.bytes(isProven);
         boolean fits = bytes.get() + moreBytes <= limit;
         if (!fits && !isCrowded && moreBytes <= limit) {
             isCrowded = true;

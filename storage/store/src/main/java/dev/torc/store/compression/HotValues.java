@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A value is <em>hot</em>, and stays plain, after about 16 uses between two {@linkplain #decay decays}. Two suffice
  * if they are <em>costly</em>: a change discards the work of compressing, and a partial read decompresses far more than
- * it returns. Costly values have a budget of their own, so that many frequently read values cannot displace them.
+ * it returns. Costly values have a budget of their own, so that many frequently read values cannot displace them. Eight
+ * costly uses saturate the count, and entitle a value to whatever room eviction can make.
  *
  * <p>A command uses a value once, even if it compares it and then replaces it. So a cell is stamped with the command
  * that it counted last.
@@ -72,13 +73,15 @@ public final class HotValues {
         }
     }
 
-    public void count(long hash, int length, boolean isCostly) {
+    /** Returns whether the use has extended the time for which a {@linkplain #isCostly costly} value stays hot. */
+    public boolean count(long hash, int length, boolean isCostly) {
         if (command != null && command.number() != commandNumber) {
             command = null;
         }
         int cell = cellFor(hash);
         int counted = command != null && table[cell] == hash ? weightOfCommandAt(cell) : 0;
         int weight = isCostly ? COSTLY_COUNT : 1;
+        boolean rises = weight > counted && countAt(cell) < MAX_COUNT;
         if (weight > counted) {
             add(cell, hash, length, isCostly, weight, counted);
             if (command != null && table[cell] == hash) {
@@ -86,6 +89,7 @@ public final class HotValues {
                 table[cell + 1] = stamp << STAMP_SHIFT | Integer.toUnsignedLong((int) table[cell + 1]);
             }
         }
+        return rises && isHotAndCostlyAt(cell, hash);
     }
 
     /** Returns what the running command has already added to a cell's count. */
@@ -99,9 +103,9 @@ public final class HotValues {
             boolean restarts = isCostly && !isCostlyAt(cell) && bytesAt(cell) == 0; // one costly use must not suffice
             int count = restarts ? weight : Math.min(countAt(cell) - counted + weight, MAX_COUNT);
             boolean willBeCostly = isCostly || isCostlyAt(cell);
-            long growth = length - (willBeCostly == isCostlyAt(cell) ? bytesAt(cell) : 0);
+            long admitted = willBeCostly == isCostlyAt(cell) ? bytesAt(cell) : 0;
             boolean isHot = (count >= HOT_COUNT || bytesAt(cell) > 0)
-                    && budget(willBeCostly).admits(growth);
+                    && budget(willBeCostly).admits(length - admitted, admitted > 0 || count == MAX_COUNT);
             set(cell, count, willBeCostly, isHot ? length : 0);
         } else if (countAt(cell) > 1) {
             table[cell + 1]--;
@@ -119,18 +123,21 @@ public final class HotValues {
         return table[cell] == hash && bytesAt(cell) > 0;
     }
 
-    /** Whether a value has had a costly use since it was last idle. */
+    /** Whether a value is hot, and has had a costly use since it was last idle. */
     public boolean isCostly(long hash) {
-        int cell = cellFor(hash);
-        return table[cell] == hash && isCostlyAt(cell);
+        return hotBytes != 0 && isHotAndCostlyAt(cellFor(hash), hash);
     }
 
-    /** Halves the counts of either the costly values or the others. */
-    public void decay(boolean ofCostly) {
+    private boolean isHotAndCostlyAt(int cell, long hash) {
+        return table[cell] == hash && isCostlyAt(cell) && bytesAt(cell) > 0;
+    }
+
+    /** Halves the counts of the values that are not costly, and optionally of the others too. */
+    public void decay(boolean includesCostly) {
         for (int cell = 0; cell < table.length; cell += 2) {
             int count = countAt(cell);
-            if (isCostlyAt(cell) == ofCostly) {
-                set(cell, count / 2, ofCostly && count > 1, count > 2 ? bytesAt(cell) : 0);
+            if (includesCostly || !isCostlyAt(cell)) {
+                set(cell, count / 2, isCostlyAt(cell) && count > 1, count > 2 ? bytesAt(cell) : 0);
             }
         }
     }
