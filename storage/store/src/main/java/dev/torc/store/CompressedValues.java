@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * listeners and the eviction state do not notice it. Guarded by the partition's lock.
  */
 final class CompressedValues {
+    /** From this length on, a value may have been a tree, and outweighs many cold entries. */
+    private static final int LONG_BYTES = 16 << 10;
+
     private final Partition partition;
     private final Keyspace keyspace;
     private final PackedValue decompressed;
@@ -225,22 +228,56 @@ final class CompressedValues {
             return record;
         }
         try {
-            return inflate(db, hash, record);
+            return inflateForReads(db, hash, record);
         } finally {
             memory.releaseRoom(growth);
         }
     }
 
-    /** Returns a key's record with a plain value, which may replace the given one. */
-    long inflate(int db, Key key, long record) {
-        return record != 0 && Record.isCompressed(record) ? inflate(db, key.hash(), record) : record;
-    }
-
-    private long inflate(int db, long hash, long record) {
+    /** Makes a record plain, and a long hash a tree again, because searching it would miss the CPU's caches. */
+    private long inflateForReads(int db, long hash, long record) {
         try (decompressed) {
             long plain = decompressed.plainAddress(keyspace, record);
-            return inflated(
-                    db, hash, record, copy(record, plain, Record.stringLength(record), Record.expireAtMs(record), 0));
+            int length = Record.stringLength(record);
+            long expireAtMs = Record.expireAtMs(record);
+            LargeCollections.Made made = Record.type(record) == Record.HASH && length >= LONG_BYTES
+                    ? partition.collections().makeInOrder(keyspace.hasher().valueSeed(), plain, length)
+                    : null;
+            if (made == null) {
+                return inflated(db, hash, record, copy(record, plain, length, expireAtMs, 0));
+            }
+            long tree;
+            try (made) {
+                try {
+                    tree = copy(record, made.base(), made.length(), expireAtMs, 0);
+                } catch (MemoryExhaustedException e) {
+                    made.discard(Record.HASH);
+                    throw e;
+                }
+            }
+            inflated(db, hash, record, tree);
+            partition.classes().resized(db, tree, LargeCollections.nodeBytes(tree));
+            return tree;
+        }
+    }
+
+    /**
+     * Returns the size by which eviction judges a record. A long value that is plain for its costly uses counts as a
+     * short one, or it would be the first victim of the evictions that make room for it.
+     */
+    long evictionBytes(long record, long bytes) {
+        return bytes >= LONG_BYTES && queue != null && queue.isCostly(partition.hashOf(record))
+                ? StoredForm.MIN_LENGTH
+                : bytes;
+    }
+
+    /** Returns a key's record with a plain value, which may replace the given one. */
+    long inflate(int db, Key key, long record) {
+        if (record == 0 || !Record.isCompressed(record)) {
+            return record;
+        }
+        try (decompressed) {
+            return inflate(db, key, record, decompressed.plainAddress(keyspace, record), Record.stringLength(record));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
 import dev.torc.values.Nodes;
 import dev.torc.values.Space;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The collections of a partition that are too large for one record. Their record contains only the head of trees, whose
@@ -63,6 +64,12 @@ final class LargeCollections {
         Made made = new Made(packed, length);
         new Collection(made, seed).open(Kind.of(type), null).enlarge();
         return made;
+    }
+
+    /** Like {@link #make} for a hash, but returns null unless {@link Collection#enlargeInOrder} succeeds. */
+    @Nullable Made makeInOrder(int seed, long packed, int length) {
+        Made made = new Made(packed, length);
+        return new Collection(made, seed).open(Kind.HASH, null).enlargeInOrder() ? made : null;
     }
 
     /** Copies a large collection, which may belong to another partition or to no key. */

@@ -178,6 +178,10 @@ public final class Partition extends PartitionCounters {
         return classes;
     }
 
+    LargeCollections collections() {
+        return collections;
+    }
+
     CompressedValues compressed() {
         return compressed;
     }

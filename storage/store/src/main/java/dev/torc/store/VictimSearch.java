@@ -243,7 +243,8 @@ final class VictimSearch {
                 long known = Segment.prefix(segment) | (value >>> Segment.TAG_SHIFT) << (48 - depth);
                 long expireAtMs = evictor.wantsExpiry() ? Record.expireAtMs(record) : Record.NEVER;
                 int state = Index.state(value);
-                long bytes = evictor.wantsBytes() ? heap.capacity(record) : 0;
+                long bytes =
+                        evictor.wantsBytes() ? partition.compressed().evictionBytes(record, heap.capacity(record)) : 0;
                 int aged = keepsState && !Evictor.isVolatile(state)
                         ? evictor.offerShortLived(
                                 slot, known, mask, state, bytes, LargeCollections.nodeBytes(record), rank(record))

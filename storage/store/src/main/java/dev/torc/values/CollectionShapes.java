@@ -2,12 +2,17 @@ package dev.torc.values;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Makes room for entries in a collection's two shapes, the packed block and the trees, and changes one shape into the
  * other. {@link Collection} describes the shapes, decides what changes, and records it.
  */
 public abstract class CollectionShapes extends CollectionCursor {
+    /** A tree with fewer leaves is hardly faster than a packed collection. */
+    private static final int LEAVES_MIN = 8;
+
     boolean changed;
 
     CollectionShapes(Space space, int seed, Sizes sizes) {
@@ -182,7 +187,62 @@ public abstract class CollectionShapes extends CollectionCursor {
         enlarge(seed);
     }
 
+    /**
+     * Turns a packed copy of a large hash back into a tree without reordering its fields. The copy still has its leaves
+     * in the order of their hashes, so it can be cut wherever all earlier hashes are below all later ones.
+     *
+     * @return false if the hash stays packed, because it is small or its tree had another seed
+     */
+    public boolean enlargeInOrder() {
+        if (kind != Kind.HASH || sizes.fitsPacked(kind, count, space.length())) {
+            return false;
+        }
+        tree.kind(kind, seed);
+        long[] entries = new long[count + 1];
+        entries[0] = space.base() + CollectionHead.PACKED;
+        for (int i = 0; i < count; i++) {
+            entries[i + 1] = entries[i] + form.size(entries[i]);
+        }
+        long[] leastFrom = new long[count + 1];
+        leastFrom[count] = Long.MAX_VALUE;
+        for (int i = count - 1; i >= 0; i--) {
+            leastFrom[i] = Math.min(leastFrom[i + 1], tree.nameHash(entries[i]));
+        }
+        List<Integer> cuts = new ArrayList<>(List.of(0));
+        long greatest = -1;
+        for (int end = 1; end <= count; end++) {
+            greatest = Math.max(greatest, tree.nameHash(entries[end - 1]));
+            boolean isFilled = entries[end] - entries[cuts.getLast()] >= sizes.leafBytes() / 2;
+            if (end == count || isFilled && greatest < leastFrom[end]) {
+                cuts.add(end);
+            }
+        }
+        if (cuts.size() <= LEAVES_MIN) {
+            return false;
+        }
+        enlarge(seed, () -> {
+            for (int i = 1; i < cuts.size(); i++) {
+                int from = cuts.get(i - 1);
+                int to = cuts.get(i);
+                tree.appendUnordered(entries[from], (int) (entries[to] - entries[from]), to - from, leastFrom[from]);
+            }
+        });
+        return true;
+    }
+
     void enlarge(int seed) {
+        enlarge(seed, this::plantAll);
+    }
+
+    private void plantAll() {
+        long at = space.base() + CollectionHead.PACKED;
+        for (int i = 0; i < count; i++) {
+            plant(at);
+            at += form.size(at);
+        }
+    }
+
+    private void enlarge(int seed, Runnable fillTree) {
         Nodes nodes = space.nodes();
         tree.kind(kind, seed);
         tree.create(nodes);
@@ -197,11 +257,7 @@ public abstract class CollectionShapes extends CollectionCursor {
         isLarge = true;
         long to;
         try {
-            long at = space.base() + CollectionHead.PACKED;
-            for (int i = 0; i < count; i++) {
-                plant(at);
-                at += form.size(at);
-            }
+            fillTree.run();
             to = space.renew(CollectionHead.bytes(kind));
         } catch (MemoryExhaustedException e) {
             discardTrees();

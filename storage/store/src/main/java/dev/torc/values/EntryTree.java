@@ -118,6 +118,13 @@ final class EntryTree extends Tree {
         return splice(LeafBuckets.end(node + Nodes.HEADER, length(node), soughtKey), 0, size, 1);
     }
 
+    /** Adds a leaf with a copy of entries of a set or hash, in their order. Their hashes exceed all in the tree. */
+    void appendUnordered(long entries, int bytes, int count, long leastHash) {
+        long at = append(bytes, count, leastHash);
+        LeafBuckets.clear(at - LeafBuckets.BYTES);
+        Memory.copy(entries, at, bytes);
+    }
+
     /** {@inheritDoc} In a set or hash, the bytes must be those of the entry whose name was sought last. */
     @Override
     long splice(int offset, int removed, long inserted, int more) {

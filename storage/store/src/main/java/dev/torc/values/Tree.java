@@ -212,7 +212,8 @@ abstract class Tree extends TreeCursor {
     }
 
     /**
-     * Adds a leaf behind all others, and makes it the current one. The caller fills it. Not for leaves with buckets.
+     * Adds a leaf behind all others, and makes it the current one. The caller fills it, and clears its table of buckets
+     * if it has one.
      *
      * @param content size in bytes of its entries
      * @param key of its first entry, not less than any key in the tree
@@ -225,7 +226,7 @@ abstract class Tree extends TreeCursor {
         }
         own();
         makeRoomAbove();
-        int leaf = newNode(content);
+        int leaf = newLeaf(content);
         try {
             growForChild(height - 1);
         } catch (MemoryExhaustedException e) {
@@ -235,7 +236,7 @@ abstract class Tree extends TreeCursor {
         insertChild(height - 1, leaf, 0, key);
         slots[height - 1]++;
         path[height] = leaf;
-        describe(leaf, content, entries);
+        describe(leaf, tableBytes + content, entries);
         for (int level = 0; level < height; level++) {
             InnerNode.addBelow(nodes.address(path[level]), slots[level], entries);
         }

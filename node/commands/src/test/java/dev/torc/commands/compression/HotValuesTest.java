@@ -2,8 +2,10 @@ package dev.torc.commands.compression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.memory.Heap;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -215,6 +217,53 @@ class HotValuesTest extends CompressionFixture {
         assertThat(compression.stats().keys()).isZero();
         assertThat(memory.usedBytesNow()).isLessThan(memory.maxmemory() * 101 / 100);
         assertThat(cache.run("exists", "state")).isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void colderEntriesAreEvictedForLongHotValuesAlthoughTheyAreShorter() {
+        memory.evictionPolicy(EvictionPolicy.VOLATILE_CACHE, 5, 10, 1, cache.nowMs());
+        for (int i = 0; i < 12; i++) {
+            cache.run("set", "h:" + i, "bits".repeat(20_000));
+        }
+        for (int i = 0; i < 40_000; i++) {
+            cache.run("set", "record:" + i, "r".repeat(100));
+        }
+        settle();
+        memory.maxmemory(memory.usedBytesNow() + 200_000);
+
+        decompressedBytes(2, 12, "getbit KEY 1");
+
+        assertThat(compression.stats().keys()).isZero();
+        assertThat(IntStream.range(0, 12))
+                .allMatch(i -> cache.run("exists", "h:" + i).equals(":1\r\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 40, true", "500, 125, true", "30, 5000, true", "500, 20, false", "2, 50000, false"})
+    void aLongHashBecomesATreeAgainAndKeepsItsOrder(int fields, int words, boolean isTree) {
+        for (int i = 0; i < fields; i++) {
+            runOnBoth("hset", "h", "field:" + i, "milk".repeat(words + i % 7));
+        }
+        compression.recallHotValues();
+        settle();
+        assertThat(compression.stats().keys()).isOne();
+
+        for (int i = 0; i <= fields; i++) {
+            runOnBoth("hget", "h", "field:" + i);
+        }
+
+        assertThat(compression.stats().keys()).isZero();
+        assertThat(memory.usedBytes(Heap.RECORDS) < 4L * words * fields).isEqualTo(isTree);
+        runOnBoth("hgetall", "h");
+        cache.keyspace().check();
+        for (int i = 0; i < fields; i++) {
+            runOnBoth("hset", "h", "field:" + 3 * i, "tea".repeat(i));
+            runOnBoth("hdel", "h", "field:" + 2 * i);
+        }
+        for (int i = 0; i < 3 * fields; i++) {
+            runOnBoth("hget", "h", "field:" + i);
+        }
+        cache.keyspace().check();
     }
 
     @Test
