@@ -73,7 +73,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private static final String FIRST_ZNODE = "/torc";
 
     private static final int SNAPSHOTS_KEPT = 3;
-    private static final int PURGE_HOURS = 1;
+    private static final int PURGE_INTERVAL_MS = 60 * 60 * 1000;
 
     private final int id;
     private final Path directory;
@@ -99,7 +99,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         this.lock = lock;
         this.onFailure = onFailure;
         server = new Server();
-        purge = new DatadirCleanupManager(directory.toFile(), directory.toFile(), SNAPSHOTS_KEPT, PURGE_HOURS);
+        purge = new DatadirCleanupManager(directory.toFile(), directory.toFile(), SNAPSHOTS_KEPT, PURGE_INTERVAL_MS);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.torc.peers.Large;
 import dev.torc.topology.Coordination.Outcome;
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,18 @@ class EmbeddedZooKeeperTest {
                 }
                 assertThat(Blocking.read(client, "/kept")).isEqualTo("value");
             }
+        }
+    }
+
+    @Test
+    void theThreadThatPurgesSnapshotsSleeps() {
+        try (Ensemble ensemble = new Ensemble(1, directory, null);
+                ZooKeeperCoordination client = connect(ensemble)) {
+            assertThat(Blocking.commit(client, Blocking.create("/kept", ""))).isEqualTo(Outcome.DONE);
+            assertThat(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
+                    .filteredOn(thread -> thread.getThreadName().equals("PurgeTask"))
+                    .isNotEmpty()
+                    .allSatisfy(thread -> assertThat(thread.getWaitedCount()).isLessThan(5));
         }
     }
 
