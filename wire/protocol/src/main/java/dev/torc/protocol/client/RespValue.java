@@ -1,8 +1,12 @@
 package dev.torc.protocol.client;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +36,43 @@ public final class RespValue {
         return new RespValue(type, bytes, List.of());
     }
 
-    static RespValue of(RespType type, List<RespValue> items) {
+    public static RespValue of(RespType type, List<RespValue> items) {
         return new RespValue(type, NO_BYTES, items);
+    }
+
+    public static RespValue of(RespType type, String text) {
+        return of(type, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static RespValue of(long number) {
+        return of(RespType.INTEGER, Long.toString(number));
+    }
+
+    /** Reads the value with which a complete reply begins. */
+    public static RespValue parse(byte[] reply) throws IOException {
+        InputStream in = new ByteArrayInputStream(reply);
+        return new ReplyReader(in, Long.MAX_VALUE).read(in.read());
+    }
+
+    /** Returns the value as it is sent. A null is written as in RESP3. */
+    public byte[] encoded() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        encode(out);
+        return out.toByteArray();
+    }
+
+    private void encode(ByteArrayOutputStream out) {
+        out.write(type.first());
+        if (type.hasItems() || type.hasBody()) {
+            int length = type.hasBody() ? bytes.length : items.size() / type.itemsPerCount();
+            out.writeBytes((length + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        }
+        items.forEach(item -> item.encode(out));
+        if (!type.hasItems()) {
+            out.writeBytes(bytes);
+            out.write('\r');
+            out.write('\n');
+        }
     }
 
     public RespType type() {
@@ -132,6 +171,19 @@ public final class RespValue {
 
     private MalformedReplyException expected(String what) {
         return new MalformedReplyException("the reply " + this + " (expected: " + what + ")");
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof RespValue value
+                && type == value.type
+                && Arrays.equals(bytes, value.bytes)
+                && items.equals(value.items);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(bytes) + items.hashCode();
     }
 
     /** Returns the value for log lines and error texts: long text is cut, arrays are written as {@code [a, b]}. */
