@@ -1,6 +1,7 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.protocol.text.Numbers;
@@ -10,6 +11,9 @@ import dev.torc.values.Collection;
 
 /** HSCAN, SSCAN and ZSCAN: replies with a cursor and some entries. */
 public final class ElementScan {
+    /** The largest collection that a scan returns in one page, beyond its COUNT, instead of restarting again. */
+    static final int LAST_PAGE_MAX = 10_000;
+
     private final Call call;
     private final Collection of;
     private final int type;
@@ -41,6 +45,10 @@ public final class ElementScan {
     private void reply(long number) {
         boolean hasPages = Record.encoding(call.findMetadata(call.key(), Access.OBSERVE)) == Record.LARGE;
         ElementCursor cursor = ElementCursor.resume(number, of.scanOrder());
+        if (hasPages && cursor.mustFinish() && of.count() > Math.max(LAST_PAGE_MAX, options.count())) {
+            throw new CommandException("ERR this scan has moved between nodes too often to finish."
+                    + " Start again with cursor 0, and send all of its pages to one node");
+        }
         long count = cursor.mustFinish() ? Long.MAX_VALUE : options.count();
         Reply reply = call.reply();
         reply.array(2);

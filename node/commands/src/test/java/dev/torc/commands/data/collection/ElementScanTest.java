@@ -9,6 +9,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,6 +72,21 @@ class ElementScanTest {
     @ValueSource(strings = {"HSCAN", "SSCAN", "ZSCAN"})
     void aScanThatAlternatesBetweenServersEnds(String command) {
         assertThat(scan(command, "0", page -> page % 2)).containsAll(NAMES);
+    }
+
+    @Test
+    void aLargeCollectionIsNotReturnedWholeInsteadOfAnotherRestart() {
+        String[] add = Stream.concat(
+                        Stream.of("SADD", "large"),
+                        IntStream.rangeClosed(0, ElementScan.LAST_PAGE_MAX).mapToObj(i -> "name" + i))
+                .toArray(String[]::new);
+        servers.forEach(server -> server.run(add));
+        String cursor = "0";
+        for (int page = 0; page < 4; page++) {
+            cursor = servers.get(page % 2).run("SSCAN", "large", cursor).lines().toList().get(2);
+        }
+        assertThat(servers.getFirst().run("SSCAN", "large", cursor)).startsWith("-ERR this scan has moved");
+        assertThat(servers.getFirst().run("SSCAN", "large", cursor, "COUNT", "20000")).startsWith("*2\r\n$1\r\n0\r\n*10001");
     }
 
     @ParameterizedTest
