@@ -107,11 +107,22 @@ class CrossShardCommandsTest {
     @Test
     void aStuckPartRefusesCommandsImmediatelyAndOnlyOnItsOwnSlots() {
         prepare("SET b 1");
-        commands.advance(501);
+        commands.advance(2_001);
 
         assertThat(say(other, "GET b")).startsWith("-TRYAGAIN");
         assertThat(say(other, "MULTI; GET b; EXEC")).startsWith("-TRYAGAIN");
         assertThat(say(other, "SET c 1")).isEqualTo(OK);
+    }
+
+    @Test
+    void anotherTransactionGivesUpOnASlowPartWhileCommandsStillWait() {
+        prepare("SET b 1");
+        commands.advance(501);
+
+        assertThat(say(commands.newClient(), "MULTI; SET b 2; TORC PREPARE t.2 3300 0 9000"))
+                .startsWith("-TRYAGAIN");
+        assertThat(say(other, "SET b 3")).isEmpty();
+        assertThat(other.postponed()).isTrue();
     }
 
     @Test

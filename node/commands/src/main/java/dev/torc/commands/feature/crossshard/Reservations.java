@@ -7,6 +7,7 @@ import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * asks with its keys locked, and a part is added with its keys locked, so neither can slip past the other.
  *
  * <p>A postponed command blocks a connection that a proxy's clients share. It therefore waits only for a part that is
- * likely to end soon, and otherwise gets {@code TRYAGAIN}, which proxies and cluster clients retry.
+ * likely to end soon, and otherwise gets {@code TRYAGAIN}, which proxies and cluster clients retry. That is a
+ * last resort, because a proxy cannot retry a write once a later one of the same pipeline has run.
  */
 public final class Reservations {
     public static final String RESERVED = "TRYAGAIN a key is reserved by a transaction that waits for another shard";
@@ -35,8 +37,14 @@ public final class Reservations {
     private static final StateKey<ServerState, Reservations> KEY = new StateKey<>(Reservations::new);
     private static final String NO_ROOM = "TRYAGAIN too many cross-shard transactions are open on this shard";
 
-    /** The longest wait of a command, and the age from which a transaction counts as stuck. */
-    private static final long WAIT_MS = 500;
+    /** The longest wait of a command, and the age from which a part counts as stuck. */
+    private static final long WAIT_MS = 2_000;
+
+    /**
+     * The same for a transaction's step and for a migration. A transaction holds its parts on other shards while it
+     * waits here, so it must give up well before those count as stuck.
+     */
+    private static final long STEP_WAIT_MS = 500;
 
     private final ServerState server;
     private final TransactionNotes notes;
@@ -107,7 +115,7 @@ public final class Reservations {
     /** Postpones or refuses the call's command if there is a holder, and returns whether there is one. */
     public boolean holdUp(Call call, @Nullable Part holder) {
         if (holder != null) {
-            await(call, isStuck(holder), () -> notes.find(holder.id()) == null);
+            await(call, isOlder(holder, patienceMs(call)), () -> notes.find(holder.id()) == null);
         }
         return holder != null;
     }
@@ -122,11 +130,12 @@ public final class Reservations {
             }
             return false;
         }
-        if (!isStuck(oldest)) {
-            yieldUntilNs = server.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MS);
+        boolean isStuck = isOlder(oldest, patienceMs(call));
+        if (!isStuck) {
+            yieldUntilNs = server.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs(call));
             isYielding = true;
         }
-        await(call, isStuck(oldest), () -> !any());
+        await(call, isStuck, () -> !any());
         return true;
     }
 
@@ -147,8 +156,12 @@ public final class Reservations {
         unlockedWriters += more;
     }
 
-    private boolean isStuck(OpenTransaction open) {
-        return server.wallMs() - open.createdMs() > WAIT_MS;
+    private boolean isOlder(OpenTransaction open, long ageMs) {
+        return server.wallMs() - open.createdMs() > ageMs;
+    }
+
+    private static long patienceMs(Call call) {
+        return call.spec().has(Trait.CROSS_SHARD) ? STEP_WAIT_MS : WAIT_MS;
     }
 
     private void await(Call call, boolean isHopeless, BooleanSupplier isOver) {
@@ -156,7 +169,7 @@ public final class Reservations {
         boolean hearsErrors = client.replyMode() == Client.ReplyMode.ON;
         Wait<?> wait = Wait.find(client, this);
         if (wait == null) {
-            wait = Wait.begin(client, this).timeout(hearsErrors ? WAIT_MS : 0, server::nanoTime);
+            wait = Wait.begin(client, this).timeout(hearsErrors ? patienceMs(call) : 0, server::nanoTime);
         }
         if (hearsErrors && isHopeless || wait.interruption() != null) {
             call.reply().error(RESERVED);
@@ -220,7 +233,7 @@ public final class Reservations {
     public synchronized boolean close(Runnable whenDrained) {
         onDrained.set(whenDrained);
         OpenTransaction oldest = notes.oldest(OpenTransaction.class);
-        isClosed = oldest == null || !isStuck(oldest);
+        isClosed = oldest == null || !isOlder(oldest, STEP_WAIT_MS);
         if (oldest == null) {
             onDrained.set(null);
             departures++;
