@@ -55,7 +55,10 @@ final class RuleDerivation {
         derivation.keepHashTagsTogether();
         derivation.rules.sort(Comparator.comparingInt(Rule::db)
                 .thenComparing(rule -> rule.keys().getFirst()));
-        return new SplitPlan(before, derivation.rules, derivation.having(Need.SEVERAL_DATABASES), memory);
+        List<Combination> uncovered = Stream.of(Need.ONLY_SHARD, Need.SEVERAL_DATABASES)
+                .flatMap(need -> derivation.having(need).stream())
+                .toList();
+        return new SplitPlan(before, derivation.rules, uncovered, memory);
     }
 
     private List<Combination> having(Need need) {

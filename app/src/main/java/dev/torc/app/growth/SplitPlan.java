@@ -62,8 +62,12 @@ public final class SplitPlan {
     /** Returns why the shard should not be split, with the client and command responsible. */
     public Optional<String> objection() {
         if (!uncovered.isEmpty()) {
+            Combination cause = uncovered.getFirst();
             return Optional.of(explain(
-                    uncovered.getFirst(), "uses keys of several databases, which no rule can keep on one shard."));
+                    cause,
+                    cause.need() == Combination.Need.ONLY_SHARD
+                            ? "works only while the cluster has one shard."
+                            : "uses keys of several databases, which no rule can keep on one shard."));
         }
         long addedBytes = stayingBytes() - held(before);
         double littleBytes = LITTLE_SHARE * memory.totalBytes();

@@ -9,6 +9,8 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.cluster.ProxyConnections;
+import dev.torc.commands.feature.combinations.Combination.Need;
+import dev.torc.commands.feature.combinations.CombinationChecks;
 import dev.torc.store.hashing.Slots;
 import java.util.List;
 import java.util.Locale;
@@ -17,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a script's commands that would need other shards, because a script runs on one. If the source shows that such
- * a command is coming, the script's writes are refused too, so that it has no effect. One per event loop.
+ * a command is coming, the script's writes are refused too, so that it has no effect. While there is one shard, it
+ * records the same commands instead, so that a split can allow for them. One per event loop.
  */
 final class ScriptReach implements AdmissionCheck {
     /** Cluster clients send these to each shard on purpose, but a proxy's clients expect the whole database. */
-    private static final Set<String> ON_ALL_KEYS = Set.of("dbsize", "flushall", "flushdb", "keys", "randomkey", "scan");
+    private static final Set<String> ON_ALL_KEYS = Set.of("dbsize", "flushall", "flushdb", "keys", "randomkey", "scan", "swapdb");
 
     private static final List<ClusterView.SlotRange> ALL_SLOTS = List.of(new ClusterView.SlotRange(0, Slots.COUNT - 1));
 
@@ -60,31 +63,31 @@ final class ScriptReach implements AdmissionCheck {
         return error == null ? Verdict.RUN_REPEATS : Verdict.refuse(error);
     }
 
+    /** @param spec the call's own command, or a foreseen one whose arguments are not known yet */
     private @Nullable String refusal(Call call, CommandSpec spec, ClusterView view) {
-        if (server.commands().isForAllShards(spec)) {
-            return view.shards().size() == 1 || spec.has(Trait.IN_DATABASE) && isPinned(call)
-                    ? null
-                    : "ERR a script runs on one shard, so its " + nameOf(spec)
-                            + " would not reach the others. Send that command outside the script";
+        boolean isBroadcast = server.commands().isForAllShards(spec);
+        if (!isBroadcast && !ON_ALL_KEYS.contains(spec.fullName())) {
+            return null;
         }
-        return !ON_ALL_KEYS.contains(spec.fullName())
-                        || !ProxyConnections.hidesShards(call.client())
-                        || hasAllKeys(call, spec, view)
+        boolean isInDatabase = isBroadcast ? spec.has(Trait.IN_DATABASE) : !spec.has(Trait.ALL_DATABASES) && !spec.name().equals("swapdb");
+        CombinationChecks.observeScript(call, isInDatabase ? Need.DATABASE : Need.ONLY_SHARD, spec.fullName());
+        if (view.shards().size() == 1 || (isInDatabase && isPinned(call))) {
+            return null;
+        }
+        if (isBroadcast) {
+            return "ERR a script runs on one shard, so its " + nameOf(spec)
+                    + " would not reach the others. Send that command outside the script";
+        }
+        return !ProxyConnections.hidesShards(call.client()) || hasAllSlots(view)
                 ? null
                 : "ERR a script runs on one shard, so its " + nameOf(spec)
                         + " would miss the keys of the others. Send that command outside the script"
-                        + (spec.has(Trait.ALL_DATABASES) ? "" : ", or use a pinned database");
+                        + (isInDatabase ? ", or use a pinned database" : "");
     }
 
-    /**
-     * Whether this node has all keys that a command can see.
-     *
-     * @param spec the call's own command, or a foreseen one whose arguments are not known yet
-     */
-    private static boolean hasAllKeys(Call call, CommandSpec spec, ClusterView view) {
-        return isPinned(call) && !spec.has(Trait.ALL_DATABASES)
-                || view.myShard() instanceof ClusterView.Shard mine
-                        && view.slots(view.shards().indexOf(mine)).equals(ALL_SLOTS);
+    private static boolean hasAllSlots(ClusterView view) {
+        return view.myShard() instanceof ClusterView.Shard mine
+                && view.slots(view.shards().indexOf(mine)).equals(ALL_SLOTS);
     }
 
     /** {@link SlotCheck} admits a script in a pinned database only on that database's shard. */

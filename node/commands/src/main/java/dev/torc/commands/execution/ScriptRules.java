@@ -11,6 +11,8 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.feature.combinations.Combination.Need;
+import dev.torc.commands.feature.combinations.CombinationChecks;
 import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.protocol.reply.Errors;
@@ -56,8 +58,11 @@ final class ScriptRules {
         allowsOom = flags != null && flags.contains(ScriptFlag.ALLOW_OOM);
         wrote = Transactions.of(call).isRunningPart(); // other shards have committed, so nothing may be refused
         SlotCheck.of(call).beginScript(flags == null || flags.contains(ScriptFlag.ALLOW_CROSS_SLOT_KEYS));
-        if (flags != null && flags.contains(ScriptFlag.NO_CLUSTER) && call.showsCluster()) {
-            return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
+        if (flags != null && flags.contains(ScriptFlag.NO_CLUSTER)) {
+            if (call.showsCluster()) {
+                return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
+            }
+            CombinationChecks.observeScript(call, Need.ONLY_SHARD, "no-cluster");
         }
         return flags != null && onlyReads && !declaresNoWrites
                 ? "ERR Can not execute a script with write flag using *_ro command."

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +43,28 @@ class SecondShardTest {
         worker.expect("EVAL", "return redis.call('INCR', 'stats:' .. ARGV[1])", "0", "" + job);
     }
 
+    private static void forget(SessionCluster cluster, String refusal) throws IOException {
+        cluster.torc(0, "combinations --forget=" + refusal.replaceFirst("(?s).*--forget (\\w+).*", "$1"));
+    }
+
+    /** Checks that the split is refused after some commands, until the operator has their record forgotten. */
+    private static void assertStopsTheSplit(SessionCluster cluster, String cause, Consumer<RespConnection> use) throws IOException {
+        try (RespConnection client = connect(cluster, "special")) {
+            use.accept(client);
+        }
+        String refusal = cluster.torc(1, "add-shard --replicas=0 --yes");
+        assertThat(refusal).containsSubsequence(cause + " from", "name=special", "only while the cluster has one shard");
+        forget(cluster, refusal);
+    }
+
+    private static void assertWhatNoRuleCoversStopsTheSplit(SessionCluster cluster) throws IOException {
+        assertStopsTheSplit(cluster, "INVALIDATE TAG in EVAL", client -> client.expect("EVAL", "redis.call('INVALIDATE', 'TAG', 't')", "0"));
+        assertStopsTheSplit(cluster, "NO-CLUSTER in EVAL", client -> client.expect("EVAL", "#!lua flags=no-cluster\nreturn 1", "0"));
+        assertStopsTheSplit(cluster, "SWAPDB", client -> client.expect("SWAPDB", "3", "4"));
+        assertStopsTheSplit(cluster, "CLIENT TRACKING REDIRECT", client -> client.expect("CLIENT", "TRACKING", "ON", "REDIRECT", client.expect("CLIENT", "ID").text()));
+        assertStopsTheSplit(cluster, "SELECT INSIDE MULTI", client -> client.callAll(List.of(List.of("MULTI"), List.of("SELECT", "1"), List.of("EXEC"))));
+    }
+
     @Test
     void whatWasUsedTogetherStaysTogetherAndTheRestIsReported(@TempDir Path home) throws IOException {
         try (SessionCluster cluster = new SessionCluster(home);
@@ -57,7 +80,8 @@ class SecondShardTest {
 
             String refusal = cluster.torc(1, "add-shard --replicas=0 --yes");
             assertThat(refusal).contains("little would spread", "KEYS in EVAL", "name=janitor");
-            cluster.torc(0, "combinations --forget=" + refusal.replaceFirst("(?s).*--forget (\\w+).*", "$1"));
+            forget(cluster, refusal);
+            assertWhatNoRuleCoversStopsTheSplit(cluster);
             assertThat(cluster.torc(1, "add-shard --replicas=0")).contains("queue:*", "name=worker", "add --yes");
             assertThat(cluster.torc(0, "placement list")).doesNotContain("'queue:'");
             assertThat(cluster.torc(0, "add-shard --replicas=0 --yes")).contains("MB will spread", "Done");

@@ -28,10 +28,12 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
         HASH_TAG,
         /** A frequent transaction uses these keys, and is faster within one shard. */
         SPEED,
-        /** A script has scanned or flushed the database, or SORT has followed a pattern. */
+        /** A script has scanned, flushed or invalidated the database, or SORT has followed a pattern. */
         DATABASE,
         /** A script went on to keys of another database, which no rule can cover. */
-        SEVERAL_DATABASES;
+        SEVERAL_DATABASES,
+        /** A client has done something that several shards refuse under any rule, such as INVALIDATE in a script. */
+        ONLY_SHARD;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CombinationChecks {
     private static final StateKey<Call, CombinationChecks> KEY = new StateKey<>(CombinationChecks::new);
-    private static final Set<String> ON_ALL_KEYS = Set.of("keys", "scan", "dbsize", "randomkey", "flushdb", "flushall");
+
+    /** A proxy's session can use these in ways that its shared connections to several shards cannot. */
+    private static final Set<String> OF_SESSIONS = Set.of("swapdb", "select", "scan", "client|tracking");
+
     private static final int SCRIPT_NAME_BYTES = 40;
     private static final long NO_KEY = 0;
 
@@ -73,7 +76,20 @@ public final class CombinationChecks {
     /** Returns the check for the commands of scripts. */
     public static AdmissionCheck inScripts(Call call) {
         CombinationChecks checks = call.states().get(KEY);
-        return checks.observing(spec -> hasKeys(spec) || ON_ALL_KEYS.contains(spec.fullName()), checks::checkInScript);
+        return checks.observing(CombinationChecks::hasKeys, checks::checkInScript);
+    }
+
+    /**
+     * Records that the running script needs more than its keys on one shard, if the cluster has only one.
+     *
+     * @param cause a command's full name, or a script flag
+     */
+    public static void observeScript(Call call, Need need, String cause) {
+        CombinationChecks checks = call.states().get(KEY);
+        if (checks.hasOneShard()) {
+            checks.used.clear();
+            checks.record(call.db() == checks.scriptDb ? need : Need.SEVERAL_DATABASES, cause);
+        }
     }
 
     private AdmissionCheck observing(Predicate<CommandSpec> applies, LongFunction<Verdict> observer) {
@@ -102,6 +118,7 @@ public final class CombinationChecks {
     private boolean mayNeedOneShard(CommandSpec spec) {
         boolean hasSeveral = (hasKeys(spec) && registry.locking(spec) != Locking.KEY) || spec.mayTouchUnnamedKeys();
         return spec.name().equals("exec")
+                || OF_SESSIONS.contains(spec.fullName())
                 || (hasSeveral
                         && !spec.has(Trait.DIVISIBLE)
                         && !spec.isAdmin()
@@ -121,6 +138,10 @@ public final class CombinationChecks {
         if (!hasOneShard()) {
             return;
         }
+        if (OF_SESSIONS.contains(spec.fullName())) {
+            observeSession(spec);
+            return;
+        }
         if (!hasKeys(spec)) {
             transactions.observe(used);
             return;
@@ -133,6 +154,28 @@ public final class CombinationChecks {
             used.clear();
             observeKeys(call.hash(keys.position(0)));
         }
+    }
+
+    private void observeSession(CommandSpec spec) {
+        String cause = switch (spec.name()) {
+            case "select" -> call.client().transaction() == null ? null : "select inside multi";
+            case "scan" -> call.client().transaction() == null ? null : "scan inside multi";
+            case "tracking" -> unsharedTracking();
+            default -> spec.name();
+        };
+        if (cause != null && call.client().hosted() != null) {
+            used.clear();
+            record(Need.ONLY_SHARD, cause);
+        }
+    }
+
+    private @Nullable String unsharedTracking() {
+        for (int i = 3; i < call.count(); i++) {
+            if (call.is(i, "redirect")) {
+                return "client tracking redirect";
+            }
+        }
+        return call.is(2, "on") && call.client().protocol() == 2 ? "client tracking without resp3" : null;
     }
 
     private void beginScript() {
@@ -154,15 +197,14 @@ public final class CombinationChecks {
     private Verdict checkInScript(long hash) {
         CommandSpec spec = call.spec();
         boolean isFirstKey = hash == firstKeyHash && registry.locking(spec) == Locking.KEY;
-        if ((isFirstKey && !spec.mayTouchUnnamedKeys() && call.db() == scriptDb)
-                || (hasKeys(spec) && call.keys().count() == 0)) {
+        if ((isFirstKey && !spec.mayTouchUnnamedKeys() && call.db() == scriptDb) || call.keys().count() == 0) {
             return Verdict.RUN;
         }
         if (hasOneShard()) {
-            observeInScript(spec);
+            observeInScript();
             return Verdict.RUN;
         }
-        return hasKeys(spec) && call.db() == scriptDb ? checkUndeclaredKeys() : Verdict.RUN;
+        return call.db() == scriptDb ? checkUndeclaredKeys() : Verdict.RUN;
     }
 
     /** Refuses a key of another shard as the slot check would, but names the missing rule. No proxy sees such a key. */
@@ -178,7 +220,7 @@ public final class CombinationChecks {
                                 : Refusals.patternOf(firstKey.address(), firstKeyLength),
                         Refusals.patternOf(call.address(key), call.length(key)));
                 Combination refused =
-                        new Combination(call.db(), Need.ONE_SHARD, both, command(), UsedKeys.describe(call.client()));
+                        new Combination(call.db(), Need.ONE_SHARD, both, command(call.spec().fullName()), UsedKeys.describe(call.client()));
                 Refusals.of(call.server()).addOwn(refused);
                 return Verdict.refuse("ERR Script attempted to access a non local key in a cluster node"
                         + " (CROSSSLOT). Run: " + refused.remedy());
@@ -187,15 +229,13 @@ public final class CombinationChecks {
         return Verdict.RUN;
     }
 
-    private void observeInScript(CommandSpec spec) {
+    private void observeInScript() {
         used.clear();
         if (call.db() != scriptDb) {
             record(Need.SEVERAL_DATABASES);
-        } else if (hasKeys(spec)) {
+        } else {
             used.addKey(firstKey.address(), firstKeyLength);
             observeKeys(firstKeyHash);
-        } else {
-            record(Need.DATABASE);
         }
     }
 
@@ -234,21 +274,25 @@ public final class CombinationChecks {
 
     /** Returns whether the combination is new. */
     private boolean record(Need need) {
+        return record(need, call.spec().fullName());
+    }
+
+    private boolean record(Need need, String cause) {
         boolean isNew = !used.areKnown(combinations.table(), call.db(), need);
         if (isNew) {
-            combinations.add(used.toCombination(call.db(), need, command(), call.client()));
+            combinations.add(used.toCombination(call.db(), need, command(cause), call.client()));
         }
         return isNew;
     }
 
     /** Describes the command, such as {@code BRPOP} or {@code HSET in EVALSHA 1f3c...}. */
-    private String command() {
-        String own = call.spec().name().toUpperCase(Locale.ROOT);
+    private String command(String cause) {
+        String own = cause.replace('|', ' ').toUpperCase(Locale.ROOT);
         if (script == null || (!call.inScript() && !registry.isScript(call.spec()))) {
             return own;
         }
         String name = new String(scriptName, 0, scriptNameLength, StandardCharsets.ISO_8859_1);
         String outer = (script.name().toUpperCase(Locale.ROOT) + " " + name).strip();
-        return call.inScript() ? own + " in " + outer : outer;
+        return cause.equals(script.fullName()) ? outer : own + " in " + outer;
     }
 }

@@ -62,6 +62,9 @@ class CombinationsTest {
             SORT ids BY weight_*                                         | DATABASE [all keys]
             EVAL redis.call('KEYS','*x') 1 a                             | DATABASE [all keys]
             EVAL redis.call('DBSIZE') 1 a                                | DATABASE [all keys]
+            EVAL redis.call('INVALIDATE','MATCH','a*') 1 a               | DATABASE [all keys]
+            EVAL redis.call('INVALIDATE','TAG','t') 1 a                  | ONLY_SHARD [all keys]
+            EVAL redis.call('FLUSHALL') 1 a                              | ONLY_SHARD [all keys]
             EVAL redis.call('GET','a') 0                                 | ONE_SHARD [(scripts without KEYS), a]
             RENAME lock:17 chan:{lock:17}                                | ONE_SLOT ['chan:{lock:'*, lock:*]; HASH_TAG ['chan:{lock:'*]
             RENAME 17:a 9f3a07c1                                         | ONE_SHARD [names that begin with an identifier]
@@ -91,6 +94,14 @@ class CombinationsTest {
         node.run("BRPOP", "tasks", "tasks\6\0263", "1");
         assertThat(list(node).getFirst().remedy())
                 .isEqualTo("torc cluster placement add --key tasks --key $'tasks\\x06\\x163'");
+    }
+
+    @Test
+    void anInvalidationThatHasNotRunCountsBecauseSeveralShardsWouldRefuseTheWriteBeforeIt() {
+        String script = "redis.call('DEL', KEYS[1]) if ARGV[1] then redis.call('INVALIDATE', 'TAG', ARGV[1]) end";
+        node.run("EVAL", script, "1", "a");
+        assertThat(seen(node)).containsExactly("ONLY_SHARD [all keys]");
+        assertThat(list(node).getFirst().origin()).startsWith("INVALIDATE TAG in EVAL from addr=");
     }
 
     @Test
