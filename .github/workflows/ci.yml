@@ -69,7 +69,7 @@ jobs:
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
       - run: ./mvnw -B -ntp verify
-      - run: scripts/install-programs
+      - run: scripts/install-programs --nightly
       - run: sudo -E env "PATH=$PATH" ./torc test --all
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -7,6 +7,7 @@ import sys
 import redis
 from celery import Celery
 
+BACKLOG = 20
 URL = os.environ["REDIS_URL"]
 app = Celery("celery_jobs", broker=URL, backend=URL)
 store = redis.Redis.from_url(URL)
@@ -22,7 +23,8 @@ def note(number):
 if __name__ == "__main__":
     results = []
     while not select.select([sys.stdin], [], [], 0.1)[0]:
-        results.append(note.delay(len(results)))
+        if len(results) - store.scard("celery-done") < BACKLOG:
+            results.append(note.delay(len(results)))
     if [result.get(timeout=60) for result in results] != list(range(len(results))):
         sys.exit("wrong results")
     print(len(results))

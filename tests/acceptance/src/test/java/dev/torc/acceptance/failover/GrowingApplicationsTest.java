@@ -1,134 +1,208 @@
 package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.torc.acceptance.clients.NpmFolder;
-import dev.torc.acceptance.sessions.SessionCluster;
+import dev.torc.acceptance.UpProcess;
+import dev.torc.peers.FreePort;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
+import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
-/** Real applications share database 0 with a cache, while the cluster grows to three shards and shrinks again. */
+/**
+ * Real applications share database 0 with a large cache, and keep running while three machines of {@code torc up} go
+ * from one shard to three and back. They connect to all three machines.
+ */
 @Nightly
 @Timeout(900)
 class GrowingApplicationsTest {
-    private static final int CACHE_KEYS = 20_000;
-    private static final int WATCHDOG_MS = 9_000;
+    private static final int MACHINES = 3;
 
-    @TempDir
+    /** The machines that run managers. With {@code -Dtorc.peers=3}, the only shard also has two replicas. */
+    private static final int PEERS = Integer.getInteger("torc.peers", 1);
+
+    private static final int WATCHDOG_MS = 15_000;
+
+    /** Within so many jobs, each program has used all its kinds of jobs. */
+    private static final int WHOLE_WORKLOAD = 12;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path home;
 
-    private interface Check {
-        void run() throws Exception;
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private final List<UpProcess> machines = new ArrayList<>();
+    private final List<JobQueue> queues = new ArrayList<>();
+    private final List<Loop> loops = new ArrayList<>();
+    private int connected;
+
+    /** Repeats a step on its own thread. */
+    private static final class Loop implements AutoCloseable {
+        private static final int MAX_ROUNDS = 20_000;
+        private static final long PAUSE_NS = 50_000_000;
+
+        private final AtomicInteger rounds = new AtomicInteger();
+        private final CompletableFuture<Void> thread;
+        private volatile boolean isStopped;
+
+        Loop(Runnable step) {
+            thread = CompletableFuture.runAsync(
+                    () -> {
+                        for (; !isStopped && rounds.get() < MAX_ROUNDS; rounds.incrementAndGet()) {
+                            step.run();
+                            LockSupport.parkNanos(PAUSE_NS);
+                        }
+                    },
+                    task -> Thread.ofPlatform().daemon().start(task));
+        }
+
+        void awaitRounds() {
+            int wanted = rounds.get() + 5;
+            TestCluster.await("the client continues").until(() -> rounds.get() >= wanted || thread.isDone());
+            assertThat(thread).isNotDone();
+        }
+
+        void finish() {
+            close();
+            thread.join();
+        }
+
+        @Override
+        public void close() {
+            isStopped = true;
+        }
     }
 
-    /** Runs a check before, between and after the resizes. */
-    private static void growAndShrink(SessionCluster cluster, Check check) throws Exception {
-        try (RespConnection client = SecondShardTest.connect(cluster, "cache")) {
-            SecondShardTest.fillCache(client, CACHE_KEYS);
-        }
-        cluster.startSpares(1);
-        check.run();
-        cluster.torc(0, "resize --shards=3 --replicas=0 --yes");
-        assertThat(cluster.keysOfPrimaries()).hasSize(3).allMatch(keys -> keys > CACHE_KEYS / 4);
-        check.run();
-        assertThat(cluster.torc(0, "status")).doesNotContain("CROSSSLOT");
-        cluster.torc(0, "resize --shards=1 --replicas=0");
-        check.run();
+    @AfterEach
+    void stopAll() {
+        assertAll(started.stream().map(each -> each::close));
+    }
+
+    private <T extends AutoCloseable> T own(T resource) {
+        started.push(resource);
+        return resource;
     }
 
     @Test
-    void jobQueuesRunEachJobOnce() throws Exception {
-        try (SessionCluster cluster = new SessionCluster(home);
-                JobQueue celery = JobQueue.celery(home, cluster.database(0));
-                JobQueue sidekiq = JobQueue.sidekiq(home, cluster.database(0));
-                JobQueue rq = JobQueue.rq(home, cluster.database(0))) {
-            List<JobQueue> queues = List.of(celery, sidekiq, rq);
-            growAndShrink(cluster, () -> {
-                for (JobQueue queue : queues) {
-                    queue.awaitJobs();
-                }
-            });
-            for (JobQueue queue : queues) {
-                queue.finish();
-                queue.assertEachJobRanOnce();
-            }
+    void noApplicationNoticesTheResizes() throws Exception {
+        UpProcess operator = startMachines();
+        Storefront storefront = own(new Storefront(nextAddress()));
+        startQueues();
+        SpringSessions spring = own(new SpringSessions(nextAddress().getPort(), 0, UpProcess.PASSWORD));
+        String lastingSession = spring.logIn("ann", Duration.ofMinutes(30));
+        RedissonClient redisson = connectRedisson();
+        List<RLock> held = List.of(redisson.getLock("lock:order:1"), redisson.getLock("lock:order:2"));
+        held.forEach(RLock::lock);
+        loops.add(own(new Loop(storefront::serve)));
+        loops.add(own(new Loop(() -> {
+            spring.logOut("bob", spring.logIn("bob", Duration.ofMinutes(30)));
+            RLock brief = redisson.getLock("report");
+            brief.lock();
+            brief.unlock();
+        })));
+        for (JobQueue queue : queues) {
+            queue.awaitDone(WHOLE_WORKLOAD);
+        }
+        awaitProgress(held.getLast());
+
+        operator.cluster("resize --shards=3 --replicas=0 --yes");
+        int transfers = storefront.transfers();
+        awaitProgress(held.getLast());
+        assertThat(storefront.transfers()).isGreaterThan(transfers);
+        for (UpProcess machine : machines) {
+            awaitShare(machine, "cache:page:*", Storefront.PAGES, 0.05);
+            awaitShare(machine, "account:*", Storefront.ACCOUNTS, 0.2);
+        }
+        assertThat(operator.cluster("status")).doesNotContain("CROSSSLOT");
+
+        operator.cluster("resize --shards=1 --replicas=" + (PEERS - 1));
+        awaitProgress(held.getLast());
+        loops.forEach(Loop::finish);
+        for (JobQueue queue : queues) {
+            queue.finish();
+            queue.assertEachJobRanOnce();
+        }
+        storefront.assertAllKeysAreCurrent();
+        held.forEach(RLock::unlock);
+        spring.logOut("ann", lastingSession);
+    }
+
+    private UpProcess startMachines() throws IOException {
+        List<Integer> ports =
+                Stream.generate(FreePort::forUpWithSentinel).limit(MACHINES).toList();
+        for (int port : ports) {
+            machines.add(own(UpProcess.machine(port, ports.subList(0, PEERS), home.resolve("machine-" + port))));
+        }
+        for (UpProcess machine : machines) {
+            machine.awaitReady();
+        }
+        return machines.getFirst();
+    }
+
+    private URI nextAddress() {
+        return machines.get(connected++ % MACHINES).database(0);
+    }
+
+    private void startQueues() throws IOException, InterruptedException {
+        for (String library : List.of("bullmq", "bull", "keyv")) {
+            queues.add(own(JobQueue.ofNpm(library, home, nextAddress())));
+        }
+        queues.add(own(JobQueue.celery(home, nextAddress())));
+        queues.add(own(JobQueue.sidekiq(home, nextAddress())));
+        queues.add(own(JobQueue.rq(home, nextAddress())));
+        queues.add(own(JobQueue.laravel(home, nextAddress())));
+        queues.add(own(JobQueue.djangoRedis(home, nextAddress())));
+        for (JobQueue queue : queues) {
+            queue.startWorker();
         }
     }
 
-    @Test
-    void bullMqRunsAllKindsOfJobs() throws Exception {
-        Path programs = NpmFolder.installed();
-        try (SessionCluster cluster = new SessionCluster(home)) {
-            growAndShrink(cluster, () -> runBullMq(programs, cluster.database(0)));
-        }
+    private RedissonClient connectRedisson() {
+        Config config = new Config();
+        config.setLockWatchdogTimeout(WATCHDOG_MS);
+        config.useSingleServer().setAddress(nextAddress().toString());
+        RedissonClient redisson = Redisson.create(config);
+        own(redisson::shutdown);
+        return redisson;
     }
 
-    private void runBullMq(Path programs, URI server) throws Exception {
-        Path log = home.resolve("bullmq.log");
-        Process node = new ProcessBuilder("node", "queue.js", "" + server.getPort(), password(server))
-                .directory(programs.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertThat(node.waitFor(60, TimeUnit.SECONDS))
-                    .as(Files.readString(log))
-                    .isTrue();
-            assertThat(Files.readString(log))
-                    .contains("retried: 2", "children: 1 2 3", "each once: true", "left: 0")
-                    .doesNotContain("worker:");
-        } finally {
-            node.destroyForcibly();
+    private void awaitProgress(RLock held) throws IOException {
+        long expiresAtMs = System.currentTimeMillis() + held.remainTimeToLive();
+        for (JobQueue queue : queues) {
+            queue.awaitJobs();
         }
-    }
-
-    @Test
-    void sessionsAndLocksOutliveTheResizes() throws Exception {
-        try (SessionCluster cluster = new SessionCluster(home, "notify-keyspace-events Egx");
-                SpringSessions spring = new SpringSessions(cluster.port(0), 0, password(cluster.database(0)))) {
-            Config config = new Config();
-            config.setLockWatchdogTimeout(WATCHDOG_MS);
-            config.useSingleServer().setAddress(cluster.database(0).toString());
-            RedissonClient redisson = Redisson.create(config);
-            try {
-                List<RLock> held = List.of(redisson.getLock("lock:order:1"), redisson.getLock("lock:order:2"));
-                held.forEach(RLock::lock);
-                String lasting = spring.logIn("ann", Duration.ofMinutes(30));
-                growAndShrink(cluster, () -> {
-                    spring.logOut("bob", spring.logIn("bob", Duration.ofMinutes(30)));
-                    RLock brief = redisson.getLock("report");
-                    brief.lock();
-                    brief.unlock();
-                    awaitRenewal(held.getLast());
-                });
-                held.forEach(RLock::unlock);
-                spring.logOut("ann", lasting);
-            } finally {
-                redisson.shutdown();
-            }
-        }
-    }
-
-    private static void awaitRenewal(RLock lock) {
-        long expiresAtMs = System.currentTimeMillis() + lock.remainTimeToLive();
+        loops.forEach(Loop::awaitRounds);
         TestCluster.await("the watchdog renews the lock")
-                .until(() -> System.currentTimeMillis() + lock.remainTimeToLive() > expiresAtMs + WATCHDOG_MS / 6);
+                .until(() -> System.currentTimeMillis() + held.remainTimeToLive() > expiresAtMs + WATCHDOG_MS / 6);
     }
 
-    private static String password(URI server) {
-        return server.getUserInfo().substring(1);
+    /** Waits until a machine's node has its even share of some keys. It deletes migrated keys in the background. */
+    private static void awaitShare(UpProcess machine, String pattern, int total, double tolerance) throws IOException {
+        try (RespConnection node = new RespConnection(TestCluster.HOST, machine.port + 1, 60_000)) {
+            node.expect("AUTH", machine.adminPassword());
+            TestCluster.await(pattern + " is spread")
+                    .untilAsserted(() -> assertThat((double) node.expect("KEYS", pattern).items().size() / total)
+                            .isCloseTo(1.0 / MACHINES, within(tolerance)));
+        }
     }
 }

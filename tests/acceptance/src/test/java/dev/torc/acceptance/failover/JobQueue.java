@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.clients.NpmFolder;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -10,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A real job queue: a program that sends jobs all the time, and a worker that starts when the test first waits for it.
- * Each job adds its number to a set, and counts its run.
+ * Each job adds its number to a set, and counts its run. A cache library has no worker, and its program counts each
+ * round of writes and checks as a job.
  */
 final class JobQueue implements AutoCloseable {
     private static final Path PROGRAMS = Path.of("src/test/queues").toAbsolutePath();
@@ -24,11 +27,17 @@ final class JobQueue implements AutoCloseable {
     private final String url;
     private final Path home;
     private final RespConnection store;
-    private final String workerLine;
+    private final Path programs;
+    private final @Nullable String workerLine;
     private final Process sender;
     private @Nullable Process worker;
 
-    private JobQueue(String name, Path home, URI server, String worker, String sender) throws IOException {
+    private JobQueue(String name, Path home, URI server, @Nullable String worker, String sender) throws IOException {
+        this(name, home, server, PROGRAMS, worker, sender);
+    }
+
+    private JobQueue(String name, Path home, URI server, Path programs, @Nullable String worker, String sender) throws IOException {
+        this.programs = programs;
         this.name = name;
         this.home = home;
         this.url = server.toString();
@@ -37,7 +46,7 @@ final class JobQueue implements AutoCloseable {
             store.expect("AUTH", server.getUserInfo().substring(1));
         }
         store.expect("SELECT", server.getPath().substring(1));
-        this.workerLine = worker.replace("URL", url);
+        this.workerLine = worker;
         this.sender = start("sender", sender);
     }
 
@@ -49,7 +58,7 @@ final class JobQueue implements AutoCloseable {
 
     static JobQueue rq(Path home, URI server) throws IOException {
         Programs.require("rq", "python3-rq");
-        return new JobQueue("rq", home, server, "rq worker --url URL high low", PYTHON + " rq_jobs.py");
+        return new JobQueue("rq", home, server, "rq worker --url " + server + " high low", PYTHON + " rq_jobs.py");
     }
 
     static JobQueue sidekiq(Path home, URI server) throws IOException {
@@ -58,9 +67,26 @@ final class JobQueue implements AutoCloseable {
         return new JobQueue("sidekiq", home, server, worker, "/usr/bin/ruby sidekiq_jobs.rb");
     }
 
+    static JobQueue laravel(Path home, URI server) throws IOException {
+        Programs.require(Path.of("/usr/share/php/Illuminate/Queue"), "php-illuminate-queue");
+        return new JobQueue("laravel", home, server, "php laravel_jobs.php work", "php laravel_jobs.php");
+    }
+
+    static JobQueue djangoRedis(Path home, URI server) throws IOException {
+        Programs.require(Path.of("/usr/lib/python3/dist-packages/django_redis"), "python3-django-redis");
+        return new JobQueue("django", home, server, null, PYTHON + " django_cache.py");
+    }
+
+    /** @param library {@code bullmq}, {@code bull} or {@code keyv} */
+    static JobQueue ofNpm(String library, Path home, URI server) throws IOException, InterruptedException {
+        String sender = "node jobs.js " + library;
+        String worker = library.equals("keyv") ? null : sender + " work";
+        return new JobQueue(library, home, server, NpmFolder.installed(), worker, sender);
+    }
+
     private Process start(String role, String line) throws IOException {
         ProcessBuilder program = new ProcessBuilder(line.split(" ", -1))
-                .directory(PROGRAMS.toFile())
+                .directory(programs.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log(role).toFile());
         program.environment().put("REDIS_URL", url);
@@ -92,13 +118,24 @@ final class JobQueue implements AutoCloseable {
         awaitDone(done() + 3);
     }
 
-    private void awaitDone(long jobs) throws IOException {
-        if (worker == null) {
+    void startWorker() throws IOException {
+        if (worker == null && workerLine != null) {
             worker = start("worker", workerLine);
         }
+    }
+
+    /** Waits until the worker has run so many jobs in all. */
+    void awaitDone(long jobs) throws IOException {
+        startWorker();
         Process running = worker;
-        TestCluster.await(name + " has run " + jobs + " jobs")
-                .until(() -> done() >= jobs || !running.isAlive() || !sender.isAlive() && sender.exitValue() != 0);
+        try {
+            TestCluster.await(name + " has run " + jobs + " jobs")
+                    .until(() -> done() >= jobs
+                            || (running != null && !running.isAlive())
+                            || (!sender.isAlive() && sender.exitValue() != 0));
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError(logs(), e);
+        }
         assertThat(done()).as(logs()).isGreaterThanOrEqualTo(jobs);
     }
 
@@ -110,7 +147,7 @@ final class JobQueue implements AutoCloseable {
                 .isTrue();
         List<String> printed = Files.readAllLines(log("sender"));
         awaitDone(Long.parseLong(printed.getLast()));
-        assertThat(logs()).doesNotContain("Error", "ERROR", "Traceback");
+        assertThat(logs()).doesNotContain("Error", "ERROR", "Traceback", "CROSSSLOT");
     }
 
     /** Call this after {@link #finish}. */
