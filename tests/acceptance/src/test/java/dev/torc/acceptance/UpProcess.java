@@ -32,11 +32,18 @@ public final class UpProcess implements AutoCloseable {
     }
 
     public UpProcess(int port, Path home, String... options) throws IOException {
-        this(port, "127.0.0.1", home, Stream.concat(Stream.of("--node=maxmemory-policy noeviction"), Stream.of(options)).toList(), Map.of());
+        this(
+                port,
+                "127.0.0.1",
+                home,
+                Stream.concat(Stream.of("--node=maxmemory-policy noeviction"), Stream.of(options))
+                        .toList(),
+                Map.of());
         awaitReady();
     }
 
-    private UpProcess(int port, String peers, Path home, List<String> options, Map<String, String> environment) throws IOException {
+    private UpProcess(int port, String peers, Path home, List<String> options, Map<String, String> environment)
+            throws IOException {
         this.port = port;
         this.home = home;
         List<String> words = List.of(
@@ -46,7 +53,9 @@ public final class UpProcess implements AutoCloseable {
                 "--dir=" + home.resolve(DATA),
                 "--secret-file=" + Files.writeString(home.resolve("secret"), "\uFEFFa secret of the machines\r\n"),
                 "--password-file=" + Files.writeString(home.resolve("password"), PASSWORD));
-        Files.write(home.resolve("up.options"), words.stream().map(word -> '"' + word + '"').toList());
+        Files.write(
+                home.resolve("up.options"),
+                words.stream().map(word -> '"' + word + '"').toList());
         ProcessBuilder builder = launcher(home.resolve("up.log"), "up");
         builder.command().addAll(words);
         builder.command().addAll(options);

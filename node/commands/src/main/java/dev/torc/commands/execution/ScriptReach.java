@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScriptReach implements AdmissionCheck {
     /** Cluster clients send these to each shard on purpose, but a proxy's clients expect the whole database. */
-    private static final Set<String> ON_ALL_KEYS = Set.of("dbsize", "flushall", "flushdb", "keys", "randomkey", "scan", "swapdb");
+    private static final Set<String> ON_ALL_KEYS =
+            Set.of("dbsize", "flushall", "flushdb", "keys", "randomkey", "scan", "swapdb");
 
     private static final List<ClusterView.SlotRange> ALL_SLOTS = List.of(new ClusterView.SlotRange(0, Slots.COUNT - 1));
 
@@ -69,7 +70,9 @@ final class ScriptReach implements AdmissionCheck {
         if (!isBroadcast && !ON_ALL_KEYS.contains(spec.fullName())) {
             return null;
         }
-        boolean isInDatabase = isBroadcast ? spec.has(Trait.IN_DATABASE) : !spec.has(Trait.ALL_DATABASES) && !spec.name().equals("swapdb");
+        boolean isInDatabase = isBroadcast
+                ? spec.has(Trait.IN_DATABASE)
+                : !spec.has(Trait.ALL_DATABASES) && !spec.name().equals("swapdb");
         CombinationChecks.observeScript(call, isInDatabase ? Need.DATABASE : Need.ONLY_SHARD, spec.fullName());
         if (view.shards().size() == 1 || (isInDatabase && isPinned(call))) {
             return null;

@@ -321,13 +321,19 @@ final class Dispatcher {
      * pass INVALIDATE and the shield's rules on; the servers of a pool do not.
      */
     private boolean isForEachServer(CommandSpec spec) {
-        return Merges.isPubSub(spec) || Merges.isPassedOn(spec) && hasUnconnectedServers();
+        return (Merges.isPubSub(spec) && channelShardOf(spec) == null)
+                || (Merges.isPassedOn(spec) && hasUnconnectedServers());
+    }
+
+    /** Returns the shard that has all patterns and channels, for a command that should count each once; or null. */
+    private @Nullable Shard channelShardOf(CommandSpec spec) {
+        return spec.name().equals("publish") || spec.name().equals("numpat")
+                ? loop.placement().channelShard()
+                : null;
     }
 
     private int groupOfKeyless(CommandSpec spec) {
-        return spec.name().equals("publish") && loop.placement().channelShard() instanceof Shard shard
-                ? shard.group()
-                : ClientRequest.ANY_GROUP;
+        return channelShardOf(spec) instanceof Shard shard ? shard.group() : ClientRequest.ANY_GROUP;
     }
 
     private boolean hasUnconnectedServers() {

@@ -106,6 +106,7 @@ final class LocalCommands {
         client.subscriptions().close();
         client.tracking().close();
         client.state().reset(loop.settings().database());
+        client.queue().mute(false);
         if (!client.state().begin(loop.settings().tenants())) {
             client.closeAfterReplies();
         }

@@ -13,7 +13,9 @@ import java.util.List;
 final class Monitor {
     private final Client client;
     private final List<NodeLink> links = new ArrayList<>(0);
-    private boolean confirmed;
+
+    /** How many nodes have confirmed. The client's OK waits for all, so that it misses no later command. */
+    private int confirmed;
 
     Monitor(Client client) {
         this.client = client;
@@ -67,11 +69,12 @@ final class Monitor {
 
     private void show(long address, int length) {
         boolean refuses = Memory.getByte(address) == '-';
-        boolean confirms = length == Answer.OK.length && Memory.getByte(address + 1) == 'O';
-        if (!confirms || !confirmed) { // other nodes only repeat the first one's confirmation
+        if (length == Answer.OK.length && Memory.getByte(address + 1) == 'O') {
+            confirmed++;
+        }
+        if (refuses || confirmed == links.size()) {
             client.message(address, length);
         }
-        confirmed = true;
         if (refuses) {
             close();
         }
@@ -80,7 +83,7 @@ final class Monitor {
     void close() {
         List<NodeLink> open = List.copyOf(links);
         links.clear();
-        confirmed = false;
+        confirmed = 0;
         open.forEach(NodeLink::close);
     }
 }

@@ -85,16 +85,19 @@ final class Subscriptions {
         return !confirmed.isEmpty() || monitor.isOn();
     }
 
-    /** Whether a command is about messages, or the client is subscribed in RESP2, where few others are allowed. */
+    /** Whether a command is about messages, or is restricted because the client monitors or has subscribed in RESP2. */
     boolean takes(CommandSpec spec, Route route) {
         if (route == Route.SUBSCRIBE) {
             return true;
         }
-        return areThere()
-                && !client.state().resp3
-                && !spec.name().equals("quit")
-                && !spec.fullName().equals("reset")
-                && !(spec.name().equals("ping") && confirmed.isEmpty());
+        if (!isRestricted()) {
+            return monitors() && (spec.isReadonly() || spec.isWrite());
+        }
+        return !spec.name().equals("quit") && !spec.fullName().equals("reset");
+    }
+
+    private boolean isRestricted() {
+        return !confirmed.isEmpty() && !client.state().resp3;
     }
 
     /** Runs a command. Returns false if it must first wait for earlier replies. */
@@ -106,6 +109,8 @@ final class Subscriptions {
             change(Kind.of(spec.name()), !spec.name().endsWith("unsubscribe"), words);
         } else if (spec.name().equals("monitor")) {
             monitor.begin(encoder);
+        } else if (!isRestricted()) {
+            client.refuse(Errors.WATCHER_AND_KEYS);
         } else if (!spec.name().equals("ping")) {
             String error = Errors.notWhileSubscribed(spec.fullName());
             client.refuse(spec.name().equals("exec") ? Errors.execAborted(error.substring("ERR ".length())) : error);

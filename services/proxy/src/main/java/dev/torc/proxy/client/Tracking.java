@@ -16,8 +16,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +49,10 @@ final class Tracking {
      */
     private final List<List<String>> commands = new ArrayList<>();
 
-    private final List<String> options = new ArrayList<>();
-    private final List<String> prefixes = new ArrayList<>();
+    private final Set<String> prefixes = new TreeSet<>();
+
+    /** The other options of the latest such command. */
+    private List<String> options = List.of();
 
     /** CLIENT CACHING in the form that precedes the next command, or null if the client did not send it. */
     private byte @Nullable [] caching;
@@ -135,11 +140,10 @@ final class Tracking {
         }
         boolean wasOn = isOn();
         if (refusal == null) {
-            if (!commands.contains(command)) {
-                commands.add(command);
-            }
-            more.stream().filter(option -> !options.contains(option)).forEach(options::add);
-            prefixes.addAll(morePrefixes);
+            commands.remove(command);
+            commands.add(command);
+            options = more;
+            prefixes.addAll(broadcasts() && morePrefixes.isEmpty() ? List.of("") : morePrefixes);
             loop.tracking().add(this);
         } else if (!wasOn) {
             close();
@@ -160,13 +164,13 @@ final class Tracking {
     /** Returns CLIENT CACHING in the form that precedes the next command. */
     byte[] caching(CommandWords words) {
         boolean yes = words.is(2, "yes");
-        if (!yes && !words.is(2, "no")) {
-            return Answer.error(Errors.SYNTAX);
-        }
-        if (!options.contains("optin") && !options.contains("optout")) {
+        if (!isOn()) {
             return Answer.error(
                     "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode"
                             + " enabled");
+        }
+        if (!yes && !words.is(2, "no")) {
+            return Answer.error(Errors.SYNTAX);
         }
         if (!options.contains(yes ? "optin" : "optout")) {
             return Answer.error("ERR CLIENT CACHING " + (yes ? "YES" : "NO")
@@ -195,9 +199,16 @@ final class Tracking {
 
     /** Returns the reply to CLIENT TRACKINGINFO. */
     byte[] info() {
-        Answer answer = new Answer(client.state().resp3).map(3).bulk("flags");
-        answer.set(1 + options.size()).bulk(isOn() ? "on" : "off");
-        options.forEach(answer::bulk);
+        List<String> flags = new ArrayList<>(List.of(isOn() ? "on" : "off"));
+        Stream.of("bcast", "optin", "optout").filter(options::contains).forEach(flags::add);
+        if (caching != null) {
+            flags.add(options.contains("optin") ? "caching-yes" : "caching-no");
+        }
+        if (options.contains("noloop")) {
+            flags.add("noloop");
+        }
+        Answer answer = new Answer(client.state().resp3).map(3).bulk("flags").set(flags.size());
+        flags.forEach(answer::bulk);
         answer.bulk("redirect").integer(isOn() ? 0 : -1).bulk("prefixes").array(prefixes.size());
         prefixes.forEach(answer::bulk);
         return answer.bytes();
@@ -291,7 +302,7 @@ final class Tracking {
     void close() {
         loop.tracking().remove(this);
         commands.clear();
-        options.clear();
+        options = List.of();
         prefixes.clear();
         caching = null;
         closeLinks();

@@ -38,7 +38,7 @@ final class UnblockCommand {
 
     static boolean run(Client by, CommandWords words) {
         if (words.count() > 4) {
-            return by.refuse(Errors.SYNTAX);
+            return by.refuse(Errors.wrongSubcommandArity(words.text(1), "CLIENT"));
         }
         if (words.count() == 4 && !words.is(3, "timeout") && !words.is(3, "error")) {
             return by.refuse(Errors.BAD_UNBLOCK_REASON);

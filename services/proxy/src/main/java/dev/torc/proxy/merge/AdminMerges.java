@@ -67,15 +67,17 @@ public final class AdminMerges {
 
     /** For ACL LOG: the newest entries of all nodes. */
     public static Merge ofAclLog(BufferPool pool, int parts, long count) {
-        Comparator<RespValue> byTime = Comparator.comparingLong(entry ->
-                number(fields(entry).getOrDefault(LAST_UPDATED, RespValue.of(0))));
+        Comparator<RespValue> byTime =
+                Comparator.comparingLong(entry -> number(fields(entry).getOrDefault(LAST_UPDATED, RespValue.of(0))));
         return merging(
                 pool,
                 parts,
-                logs -> RespValue.of(ARRAY, elements(logs).stream()
-                        .sorted(byTime.reversed())
-                        .limit(count)
-                        .toList()));
+                logs -> RespValue.of(
+                        ARRAY,
+                        elements(logs).stream()
+                                .sorted(byTime.reversed())
+                                .limit(count)
+                                .toList()));
     }
 
     /** For reports in prose: each node's text follows its address. It fails only if all nodes do. */
@@ -86,11 +88,12 @@ public final class AdminMerges {
             }
             List<String> sections = new ArrayList<>();
             for (int i = 0; i < nodes.size(); i++) {
-                sections.add("# " + nodes.get(i) + "\n" + text(parse(replies, i)).stripTrailing() + "\n");
+                sections.add(
+                        "# " + nodes.get(i) + "\n" + text(parse(replies, i)).stripTrailing() + "\n");
             }
             String report = String.join("\n", sections);
-            return output.append(
-                    RespValue.of(resp3 ? VERBATIM : STRING, resp3 ? "txt:" + report : report).encoded());
+            return output.append(RespValue.of(resp3 ? VERBATIM : STRING, resp3 ? "txt:" + report : report)
+                    .encoded());
         });
     }
 
@@ -130,7 +133,9 @@ public final class AdminMerges {
                 .thenComparingLong(event -> number(items(event).get(2)));
         RespValue newer = order.compare(one, other) >= 0 ? one : other;
         long max = Math.max(number(items(one).get(3)), number(items(other).get(3)));
-        return RespValue.of(ARRAY, List.of(items(newer).get(0), items(newer).get(1), items(newer).get(2), RespValue.of(max)));
+        return RespValue.of(
+                ARRAY,
+                List.of(items(newer).get(0), items(newer).get(1), items(newer).get(2), RespValue.of(max)));
     }
 
     /** For LATENCY HISTORY: the worst sample of each second, as on one server. */
@@ -141,7 +146,8 @@ public final class AdminMerges {
                 samples.merge(
                         number(items(sample).get(0)),
                         sample,
-                        (one, other) -> number(items(one).get(1)) >= number(items(other).get(1)) ? one : other);
+                        (one, other) ->
+                                number(items(one).get(1)) >= number(items(other).get(1)) ? one : other);
             }
             return RespValue.of(ARRAY, List.copyOf(samples.values()));
         });
@@ -183,7 +189,8 @@ public final class AdminMerges {
     /** For HOTKEYS GET: the totals are sums, and each ranking has the keys of all nodes. */
     public static Merge ofHotKeys(BufferPool pool, int parts) {
         PartReplies.Rule merged = rule(replies -> replies.stream().anyMatch(RespValue::isNull)
-                ? RespValue.of(ERROR, "ERR some primaries have not tracked hot keys. Send HOTKEYS STOP, then HOTKEYS START")
+                ? RespValue.of(
+                        ERROR, "ERR some primaries have not tracked hot keys. Send HOTKEYS STOP, then HOTKEYS START")
                 : RespValue.of(ARRAY, List.of(byField(elements(replies), AdminMerges::hotKeysField))));
         return new PartReplies(
                 pool,
@@ -224,10 +231,12 @@ public final class AdminMerges {
                 (int) number(items(range).get(0)), (int) number(items(range).getLast()) + 1));
         List<RespValue> joined = new ArrayList<>();
         for (int first = slots.nextSetBit(0); first >= 0; first = slots.nextSetBit(slots.nextClearBit(first))) {
-            joined.add(RespValue.of(ARRAY, LongStream.of(first, slots.nextClearBit(first) - 1L)
-                    .distinct()
-                    .mapToObj(RespValue::of)
-                    .toList()));
+            joined.add(RespValue.of(
+                    ARRAY,
+                    LongStream.of(first, slots.nextClearBit(first) - 1L)
+                            .distinct()
+                            .mapToObj(RespValue::of)
+                            .toList()));
         }
         return RespValue.of(ARRAY, joined);
     }
@@ -236,7 +245,8 @@ public final class AdminMerges {
     private static RespValue byField(List<RespValue> maps, BiFunction<String, List<RespValue>, RespValue> merge) {
         Map<RespValue, List<RespValue>> values = new LinkedHashMap<>();
         for (RespValue map : maps) {
-            fields(map).forEach((name, value) ->
+            fields(map)
+                    .forEach((name, value) ->
                             values.computeIfAbsent(name, _ -> new ArrayList<>()).add(value));
         }
         Map<RespValue, RespValue> merged = new LinkedHashMap<>();

@@ -4,17 +4,21 @@ import dev.torc.peers.Quoting;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Redis and a server under test, side by side. Every run starts from an empty key space and new connections. */
 final class Duel implements AutoCloseable {
     static final List<String> EXEC = List.of("EXEC");
+
+    private static final String PING = "PING\r\n";
 
     /** How long a connection must be silent before raw bytes count as answered. */
     private static final int QUIET_MS = 30;
@@ -23,6 +27,10 @@ final class Duel implements AutoCloseable {
     private final Side tested;
     private final ReplyRules rules;
     private final Lag lag = new Lag(System::currentTimeMillis);
+    private final Map<RespConnection, Inbox> inboxes = new HashMap<>();
+
+    /** Whether the running script's clients track keys that they have not read. */
+    private boolean isBroadcasting;
 
     Duel(ServerUnderTest redis, ServerUnderTest tested, Differences differences) {
         this.redis = new Side(redis);
@@ -53,13 +61,16 @@ final class Duel implements AutoCloseable {
 
     /**
      * The same for a server that may refuse commands. It gets each command first, and Redis gets only those that it has
-     * accepted, so the final comparison also shows that a refused command had no effect.
+     * accepted, so the final comparison also shows that a refused command had no effect. An {@link Inbox} puts what it
+     * sends into Redis's order.
      */
     List<Mismatch> runUnlessRefused(List<Step> steps, Script.Session session, Predicate<String> isRefusal) {
         start();
         List<Mismatch> mismatches = new ArrayList<>();
         long nowMs = System.currentTimeMillis();
         boolean hasRefused = false;
+        inboxes.clear();
+        isBroadcasting = steps.toString().contains(" BCAST");
         for (Step step : steps) {
             lag.beginStep();
             switch (step) {
@@ -76,16 +87,54 @@ final class Duel implements AutoCloseable {
                     if (hasRefused && !redis.hasInputSoon(read.client(), session)) {
                         return mismatches; // a refused command was to cause this reply
                     }
-                    read(read, session, mismatches);
+                    RespReply expected = redis.client(read.client(), session).read();
+                    RespReply actual = inbox(read.client(), session).take(expected);
+                    compareUnasked(read, expected, actual, mismatches);
                 }
                 case Step.Scan scan -> scan(scan, session, mismatches);
-                case Step.Raw raw -> raw(raw, session, mismatches);
+                case Step.Raw raw
+                when raw.bytes().equals(PING) && steps.toString().contains("notify-keyspace-events") ->
+                    compareEvents(raw, session, mismatches);
+                case Step.Raw raw -> {
+                    int before = mismatches.size();
+                    raw(raw, session, mismatches);
+                    if (mismatches.size() > before
+                            && containsRefusal(mismatches.getLast().actual(), isRefusal)) {
+                        mismatches.removeLast();
+                        return mismatches; // Redis has run the refused command
+                    }
+                }
                 case Step.Close close -> hangUp(close.client());
                 case Step.Sleep sleep -> sleep(sleep.ms());
             }
         }
         compareKeys(mismatches);
         return mismatches;
+    }
+
+    private static boolean containsRefusal(String quoted, Predicate<String> isRefusal) {
+        return Stream.of(quoted.split("^\"|\\\\r\\\\n", -1))
+                .anyMatch(line -> line.startsWith("-") && isRefusal.test(line.substring(1)));
+    }
+
+    private Inbox inbox(String client, Script.Session session) {
+        return inboxes.computeIfAbsent(tested.client(client, session), Inbox::new);
+    }
+
+    /** Compares all that a subscriber gets before its reply to PING. */
+    private void compareEvents(Step.Raw ping, Script.Session session, List<Mismatch> mismatches) {
+        RespConnection left = redis.client(ping.client(), session);
+        Inbox right = inbox(ping.client(), session);
+        redis.awaitTurns();
+        left.send(PING);
+        RespReply expected = left.read();
+        for (; !Inbox.isReply(expected); expected = left.read()) {
+            compareUnasked(ping, expected, right.take(expected), mismatches);
+        }
+        tested.client(ping.client(), session).send(PING);
+        compareUnasked(ping, expected, right.take(expected), mismatches);
+        right.unread()
+                .forEach(extra -> mismatches.add(new Mismatch(ping.toString(), Differences.NOTHING, extra.toString())));
     }
 
     /** Returns the reply of the server under test if it does not block, and then sends nothing to Redis. */
@@ -112,13 +161,23 @@ final class Duel implements AutoCloseable {
             long nowMs,
             Predicate<String> isRefusal,
             List<Mismatch> mismatches) {
-        RespReply actual = send(tested, call, session, nowMs).read();
-        if (actual.isError() && isRefusal.test(actual.text())) {
+        if (tested.server().sendsToNodes(call.words())) {
+            send(redis, call, session, nowMs).read();
+            return true;
+        }
+        send(tested, call, session, nowMs);
+        Inbox inbox = inbox(call.client(), session);
+        // A second MONITOR gets no reply.
+        RespReply reply = call.words().equals(List.of("MONITOR")) ? null : inbox.peekReply();
+        if (reply != null && reply.isError() && isRefusal.test(reply.text())) {
+            inbox.take(reply);
             // An unknown command aborts an open transaction, as the refusal has done.
             redis.client(call.client(), session).call(call.words().equals(EXEC) ? "DISCARD" : "REFUSED");
             return false;
         }
         RespReply expected = send(redis, call, session, nowMs).read();
+        RespReply actual = inbox.take(expected);
+        (isBroadcasting ? inboxes.values() : List.of(inbox)).forEach(each -> each.mayCache(call.words()));
         compare(call, expected, actual, mismatches);
         closeIfEnded(call, expected, actual);
         return true;
@@ -295,11 +354,14 @@ final class Duel implements AutoCloseable {
 
     private void read(Step.Read read, Script.Session session, List<Mismatch> mismatches) {
         RespReply expected = redis.client(read.client(), session).read();
-        RespReply actual = tested.client(read.client(), session).read();
+        compareUnasked(read, expected, tested.client(read.client(), session).read(), mismatches);
+    }
+
+    private void compareUnasked(Step step, RespReply expected, RespReply actual, List<Mismatch> mismatches) {
         if (isSilence(expected) || !rules.agree(List.of(), Step.Match.EXACT, expected, actual)) {
-            mismatches.add(new Mismatch(read.toString(), expected.toString(), actual.toString()));
+            mismatches.add(new Mismatch(step.toString(), expected.toString(), actual.toString()));
         }
-        closeIfEnded(read, expected, actual);
+        closeIfEnded(step, expected, actual);
     }
 
     private void raw(Step.Raw raw, Script.Session session, List<Mismatch> mismatches) {

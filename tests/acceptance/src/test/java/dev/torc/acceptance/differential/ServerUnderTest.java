@@ -3,6 +3,7 @@ package dev.torc.acceptance.differential;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
+import java.util.List;
 
 /** A running server that speaks Redis's protocol. */
 interface ServerUnderTest extends AutoCloseable {
@@ -21,6 +22,11 @@ interface ServerUnderTest extends AutoCloseable {
     /** Returns the reply to DEBUG DIGEST-VALUE. The connection has selected the key's database. */
     default RespReply digest(RespConnection connection, int db, String key) {
         return connection.call("DEBUG", "DIGEST-VALUE", key);
+    }
+
+    /** Sends a command that a proxy would refuse to the nodes behind it. Returns false for other commands. */
+    default boolean sendsToNodes(List<String> words) {
+        return false;
     }
 
     @Override

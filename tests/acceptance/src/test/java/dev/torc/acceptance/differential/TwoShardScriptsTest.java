@@ -10,12 +10,11 @@ import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,33 +23,39 @@ import org.junit.jupiter.api.io.TempDir;
 class TwoShardScriptsTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
 
-    /** These files are about a server's own connections and process, for which the proxy describes itself. */
-    private static final Set<String> FILES_LEFT_OUT = Set.of("client", "debug", "info", "tracking");
+    /**
+     * Steps whose replies differ without an error, each with the words by which the manual says so.
+     *
+     * @param pattern matches the script's name, a colon and the step
+     */
+    private record Listed(String pattern, String manual) {}
 
-    /** Each of these scripts meets a difference that the manual lists, or depends on a refused command. */
-    private static final Set<String> SCRIPTS_LEFT_OUT = Set.of(
-            "without active expiry a key stays until a command asks for it",
-            "commands about the server",
-            "scripts that only read",
-            "a library keeps its variables for all clients",
-            "CLIENT LIST in a transaction",
-            "MONITOR shows the commands, then EXEC",
-            "CLIENT REPLY in a transaction",
-            "what a user may do",
-            "ACL LOG",
-            "LATENCY HISTOGRAM",
-            "statistics of errors and commands",
-            "what a subscriber may send",
-            "idempotent XADD");
+    private static final List<Listed> LISTED = List.of(
+            new Listed("a library keeps its variables for all clients: .> FCALL count 0", "its own copy of a function"),
+            new Listed(
+                    "commands about the server: > (EVAL .*'(cluster|len)'.*|EXEC)",
+                    "inside a script describe the node"),
+            new Listed("(what a user may do|ACL LOG): b> EXEC", "loses a permission between MULTI and EXEC"),
+            new Listed("ACL LOG: > ACL LOG", "loses a permission between MULTI and EXEC"),
+            new Listed(
+                    "LATENCY HISTOGRAM: > LATENCY HISTOGRAM (config|client.*)", "the proxy's connections to the nodes"),
+            new Listed("(?i).*: > INFO( default( cpu)?| errorstats)?", "has no `errorstats` section"),
+            new Listed("CLIENT LIST in a transaction: b> CLIENT LIST .*", "before EXEC that a watched key has changed"),
+            new Listed(".*: > CLIENT KILL USER nobody", "CLIENT KILL finds no clients of an unknown user"),
+            new Listed(".*: > CLIENT PAUSE (1 WRITE x|abc FOO)", "CLIENT PAUSE checks its arguments in another order"),
+            new Listed(".*: raw> \"CLIENT REPLY OFF.r.nDEBUG .*", "such as SWAPDB, SAVE or DEBUG"));
+
+    /** Steps after which the proxy would make a later command wait, as the manual says. */
+    private static final List<Listed> HOLDING = List.of(
+            new Listed("scripts that only read: > CLIENT PAUSE .*", "also holds EVAL and FCALL"),
+            new Listed(".*: > CONFIG SET min-replicas-to-write 2", "returns `NOREPLICAS` only after"));
 
     /** After refused commands, this step has several members to choose from. */
     private static final String RANDOM_STEP = "> SPOP s";
 
     /** A pattern for the names of files, to run some only. */
-    private static final String WANTED =
-            System.getProperty("torc.differential.scripts", Effort.of(".*events|functions|pubsub|scripts", ".*"));
-
-    private static final Pattern MESSAGE_START = Pattern.compile("[*>][234]\\\\r\\\\n");
+    private static final String WANTED = System.getProperty(
+            "torc.differential.scripts", Effort.of(".*events|functions|pubsub|scripts|tracking", ".*"));
 
     /** @param nodes connections to the primaries, because the proxy refuses DEBUG */
     private record WithLogin(String name, int port, List<RespConnection> nodes) implements ServerUnderTest {
@@ -79,6 +84,15 @@ class TwoShardScriptsTest {
                 }
             }
             return ServerUnderTest.super.digest(connection, db, key);
+        }
+
+        @Override
+        public boolean sendsToNodes(List<String> words) {
+            boolean isForNodes = String.join(" ", words).matches("DEBUG SET-ACTIVE-EXPIRE [01]");
+            if (isForNodes) {
+                nodes.forEach(node -> node.expect(words.toArray(String[]::new)));
+            }
+            return isForNodes;
         }
 
         @Override
@@ -112,10 +126,11 @@ class TwoShardScriptsTest {
                 }
                 for (String file : files()) {
                     for (Script script : ScriptReader.read(file + ".script")) {
-                        if (script.oracle() == Oracle.REDIS && !SCRIPTS_LEFT_OUT.contains(script.name())) {
+                        if (script.oracle() == Oracle.REDIS) {
                             List<Mismatch> found = duel.runUnlessRefused(
                                     stepsOf(script), script.sessions().getLast(), differences::isRefusal);
-                            withoutReorderedEvents(found)
+                            found.stream()
+                                    .filter(mismatch -> !isIn(LISTED, script, mismatch.step()))
                                     .forEach(mismatch -> failures.add(script.source() + ": " + mismatch));
                         }
                     }
@@ -123,6 +138,19 @@ class TwoShardScriptsTest {
             }
             assertThat(failures).isEmpty();
         }
+    }
+
+    @Test
+    void theManualHasEachDifferenceThatIsLetPass() throws IOException {
+        String page = Files.readString(Servers.ROOT.resolve("docs/differences.md"));
+        assertThat(page.replaceAll("\\s+", " "))
+                .contains(Stream.concat(LISTED.stream(), HOLDING.stream())
+                        .map(Listed::manual)
+                        .toList());
+    }
+
+    private static boolean isIn(List<Listed> list, Script script, String step) {
+        return list.stream().anyMatch(each -> (script.name() + ": " + step).matches(each.pattern()));
     }
 
     private static List<Step> randomSteps(long seed) {
@@ -133,9 +161,7 @@ class TwoShardScriptsTest {
     }
 
     private static List<String> files() {
-        return ScriptsTest.FILES.stream()
-                .filter(file -> file.matches(WANTED) && !FILES_LEFT_OUT.contains(file))
-                .toList();
+        return ScriptsTest.FILES.stream().filter(file -> file.matches(WANTED)).toList();
     }
 
     private static List<Step> stepsOf(Script script) {
@@ -143,27 +169,20 @@ class TwoShardScriptsTest {
             return List.of(); // each shard has its own limit
         }
         return SessionSteps.of(script).stream()
-                .filter(step -> !step.toString().equals(RANDOM_STEP))
+                .filter(step -> !step.toString().equals(RANDOM_STEP) && !isIn(HOLDING, script, step.toString()))
+                .map(step -> script.name().equals("idempotent XADD") ? withCopyInOneSlot(step) : step)
                 .toList();
     }
 
-    /** Removes the mismatches with events if both servers have sent the same ones, because shards do not take turns. */
-    private static List<Mismatch> withoutReorderedEvents(List<Mismatch> mismatches) {
-        List<Mismatch> ofEvents = mismatches.stream()
-                .filter(mismatch -> mismatch.expected().contains("message\\r\\n")
-                        && mismatch.expected().matches(".*__(sub)?key.*"))
-                .toList();
-        return messages(ofEvents, Mismatch::expected).equals(messages(ofEvents, Mismatch::actual))
-                ? mismatches.stream().filter(each -> !ofEvents.contains(each)).toList()
-                : mismatches;
-    }
-
-    private static List<String> messages(List<Mismatch> mismatches, Function<Mismatch, String> side) {
-        return mismatches.stream()
-                .map(side)
-                .flatMap(MESSAGE_START::splitAsStream)
-                .map(message -> message.replace("\"", ""))
-                .sorted()
-                .toList();
+    /** Without the copy, each server would give the entry an ID from its own clock. */
+    private static Step withCopyInOneSlot(Step step) {
+        return step instanceof Step.Call(String client, Step.Match match, List<String> words)
+                ? new Step.Call(
+                        client,
+                        match,
+                        words.stream()
+                                .map(word -> word.equals("t") ? "{s}t" : word)
+                                .toList())
+                : step;
     }
 }

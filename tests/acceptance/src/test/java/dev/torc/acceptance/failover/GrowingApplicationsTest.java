@@ -201,7 +201,9 @@ class GrowingApplicationsTest {
         try (RespConnection node = new RespConnection(TestCluster.HOST, machine.port + 1, 60_000)) {
             node.expect("AUTH", machine.adminPassword());
             TestCluster.await(pattern + " is spread")
-                    .untilAsserted(() -> assertThat((double) node.expect("KEYS", pattern).items().size() / total)
+                    .untilAsserted(() -> assertThat((double)
+                                            node.expect("KEYS", pattern).items().size()
+                                    / total)
                             .isCloseTo(1.0 / MACHINES, within(tolerance)));
         }
     }

@@ -36,7 +36,8 @@ final class JobQueue implements AutoCloseable {
         this(name, home, server, PROGRAMS, worker, sender);
     }
 
-    private JobQueue(String name, Path home, URI server, Path programs, @Nullable String worker, String sender) throws IOException {
+    private JobQueue(String name, Path home, URI server, Path programs, @Nullable String worker, String sender)
+            throws IOException {
         this.programs = programs;
         this.name = name;
         this.home = home;

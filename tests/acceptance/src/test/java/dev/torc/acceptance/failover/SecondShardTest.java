@@ -48,21 +48,40 @@ class SecondShardTest {
     }
 
     /** Checks that the split is refused after some commands, until the operator has their record forgotten. */
-    private static void assertStopsTheSplit(SessionCluster cluster, String cause, Consumer<RespConnection> use) throws IOException {
+    private static void assertStopsTheSplit(SessionCluster cluster, String cause, Consumer<RespConnection> use)
+            throws IOException {
         try (RespConnection client = connect(cluster, "special")) {
             use.accept(client);
         }
         String refusal = cluster.torc(1, "add-shard --replicas=0 --yes");
-        assertThat(refusal).containsSubsequence(cause + " from", "name=special", "only while the cluster has one shard");
+        assertThat(refusal)
+                .containsSubsequence(cause + " from", "name=special", "only while the cluster has one shard");
         forget(cluster, refusal);
     }
 
     private static void assertWhatNoRuleCoversStopsTheSplit(SessionCluster cluster) throws IOException {
-        assertStopsTheSplit(cluster, "INVALIDATE TAG in EVAL", client -> client.expect("EVAL", "redis.call('INVALIDATE', 'TAG', 't')", "0"));
-        assertStopsTheSplit(cluster, "NO-CLUSTER in EVAL", client -> client.expect("EVAL", "#!lua flags=no-cluster\nreturn 1", "0"));
+        assertStopsTheSplit(
+                cluster,
+                "INVALIDATE TAG in EVAL",
+                client -> client.expect("EVAL", "redis.call('INVALIDATE', 'TAG', 't')", "0"));
+        assertStopsTheSplit(
+                cluster,
+                "NO-CLUSTER in EVAL",
+                client -> client.expect("EVAL", "#!lua flags=no-cluster\nreturn 1", "0"));
         assertStopsTheSplit(cluster, "SWAPDB", client -> client.expect("SWAPDB", "3", "4"));
-        assertStopsTheSplit(cluster, "CLIENT TRACKING REDIRECT", client -> client.expect("CLIENT", "TRACKING", "ON", "REDIRECT", client.expect("CLIENT", "ID").text()));
-        assertStopsTheSplit(cluster, "SELECT INSIDE MULTI", client -> client.callAll(List.of(List.of("MULTI"), List.of("SELECT", "1"), List.of("EXEC"))));
+        assertStopsTheSplit(
+                cluster,
+                "CLIENT TRACKING REDIRECT",
+                client -> client.expect(
+                        "CLIENT",
+                        "TRACKING",
+                        "ON",
+                        "REDIRECT",
+                        client.expect("CLIENT", "ID").text()));
+        assertStopsTheSplit(
+                cluster,
+                "SELECT INSIDE MULTI",
+                client -> client.callAll(List.of(List.of("MULTI"), List.of("SELECT", "1"), List.of("EXEC"))));
     }
 
     @Test

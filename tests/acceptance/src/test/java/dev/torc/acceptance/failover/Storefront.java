@@ -67,8 +67,8 @@ final class Storefront implements AutoCloseable {
         client.expect("WATCH", from, to);
         assertBalance(payer);
         assertBalance(payee);
-        List<RespReply> replies = client.callAll(
-                List.of(List.of("MULTI"), List.of("DECR", from), List.of("INCR", to), List.of("EXEC")));
+        List<RespReply> replies =
+                client.callAll(List.of(List.of("MULTI"), List.of("DECR", from), List.of("INCR", to), List.of("EXEC")));
         assertThat(replies).noneMatch(RespReply::isError);
         if (replies.getLast().items().isEmpty()) {
             return;

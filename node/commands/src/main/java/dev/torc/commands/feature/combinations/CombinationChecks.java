@@ -197,7 +197,8 @@ public final class CombinationChecks {
     private Verdict checkInScript(long hash) {
         CommandSpec spec = call.spec();
         boolean isFirstKey = hash == firstKeyHash && registry.locking(spec) == Locking.KEY;
-        if ((isFirstKey && !spec.mayTouchUnnamedKeys() && call.db() == scriptDb) || call.keys().count() == 0) {
+        if ((isFirstKey && !spec.mayTouchUnnamedKeys() && call.db() == scriptDb)
+                || call.keys().count() == 0) {
             return Verdict.RUN;
         }
         if (hasOneShard()) {
@@ -219,8 +220,12 @@ public final class CombinationChecks {
                                 ? NamePattern.key("")
                                 : Refusals.patternOf(firstKey.address(), firstKeyLength),
                         Refusals.patternOf(call.address(key), call.length(key)));
-                Combination refused =
-                        new Combination(call.db(), Need.ONE_SHARD, both, command(call.spec().fullName()), UsedKeys.describe(call.client()));
+                Combination refused = new Combination(
+                        call.db(),
+                        Need.ONE_SHARD,
+                        both,
+                        command(call.spec().fullName()),
+                        UsedKeys.describe(call.client()));
                 Refusals.of(call.server()).addOwn(refused);
                 return Verdict.refuse("ERR Script attempted to access a non local key in a cluster node"
                         + " (CROSSSLOT). Run: " + refused.remedy());

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * asks with its keys locked, and a part is added with its keys locked, so neither can slip past the other.
  *
  * <p>A postponed command blocks a connection that a proxy's clients share. It therefore waits only for a part that is
- * likely to end soon, and otherwise gets {@code TRYAGAIN}, which proxies and cluster clients retry. That is a
- * last resort, because a proxy cannot retry a write once a later one of the same pipeline has run.
+ * likely to end soon, and otherwise gets {@code TRYAGAIN}, which proxies and cluster clients retry. That is a last
+ * resort, because a proxy cannot retry a write once a later one of the same pipeline has run.
  */
 public final class Reservations {
     public static final String RESERVED = "TRYAGAIN a key is reserved by a transaction that waits for another shard";

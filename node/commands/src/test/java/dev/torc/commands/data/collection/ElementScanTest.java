@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,10 +83,15 @@ class ElementScanTest {
         servers.forEach(server -> server.run(add));
         String cursor = "0";
         for (int page = 0; page < 4; page++) {
-            cursor = servers.get(page % 2).run("SSCAN", "large", cursor).lines().toList().get(2);
+            cursor = servers.get(page % 2)
+                    .run("SSCAN", "large", cursor)
+                    .lines()
+                    .toList()
+                    .get(2);
         }
         assertThat(servers.getFirst().run("SSCAN", "large", cursor)).startsWith("-ERR this scan has moved");
-        assertThat(servers.getFirst().run("SSCAN", "large", cursor, "COUNT", "20000")).startsWith("*2\r\n$1\r\n0\r\n*10001");
+        assertThat(servers.getFirst().run("SSCAN", "large", cursor, "COUNT", "20000"))
+                .startsWith("*2\r\n$1\r\n0\r\n*10001");
     }
 
     @ParameterizedTest
