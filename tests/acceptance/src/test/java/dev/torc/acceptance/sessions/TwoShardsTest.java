@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -240,6 +241,46 @@ class TwoShardsTest {
         assertThat(admin.expect("MEMORY", "DOCTOR").text().split("# 127.0.0.1:", -1))
                 .hasSize(3);
         assertThat(say(admin, "HOTKEYS RESET; HOTKEYS GET")).isEqualTo(protocol.equals("2") ? "+OK $-1" : "+OK _");
+    }
+
+    @Test
+    void eachKeyThatAnyShardEvictsHasOneEvent() throws IOException {
+        RespConnection admin = administrator();
+        RespConnection subscriber = connect(cluster.port(1), SessionCluster.APPLICATION_PASSWORD);
+        String limit =
+                admin.expect("CONFIG", "GET", "maxmemory").get("maxmemory").text();
+        String policy = admin.expect("CONFIG", "GET", "maxmemory-policy").get("maxmemory-policy").text();
+        admin.expect("CONFIG", "SET", "notify-keyspace-events", "Ee", "maxmemory", "8mb", "maxmemory-policy", "allkeys-lru");
+        try {
+            subscriber.expect("SUBSCRIBE", "__keyevent@0__:evicted");
+            List<String> keys =
+                    IntStream.range(0, 600).mapToObj(i -> "page:" + i).toList();
+            SessionCluster.await().until(() -> askPrimaries("INFO memory").stream()
+                    .allMatch(info -> info.contains("maxmemory:" + (8 << 20))));
+            Random random = new Random(1);
+            byte[] incompressible = new byte[50_000];
+            for (String key : keys) {
+                random.nextBytes(incompressible);
+                application.expect("SET", key, RespReply.latin1(incompressible), "EX", "3600");
+            }
+            admin.expect("CONFIG", "SET", "maxmemory", limit);
+            assertThat(askPrimaries("INFO stats")).hasSize(2).noneMatch(info -> info.contains("evicted_keys:0"));
+
+            List<String> seen = new ArrayList<>();
+            application.expect("KEYS", "*").items().forEach(key -> seen.add(key.text()));
+            while (seen.size() < keys.size()) {
+                seen.add(subscriber.read().items().getLast().text());
+            }
+            assertThat(seen).containsExactlyInAnyOrderElementsOf(keys);
+        } finally {
+            admin.expect("CONFIG", "SET", "notify-keyspace-events", "", "maxmemory", limit, "maxmemory-policy", policy);
+        }
+    }
+
+    @Test
+    void aPatternThatAllShardsServeIsCountedOnce() throws IOException {
+        connect(cluster.port(1), SessionCluster.APPLICATION_PASSWORD).expect("PSUBSCRIBE", "*");
+        assertThat(say(application, "PUBSUB NUMPAT")).isEqualTo(":1");
     }
 
     @Test
