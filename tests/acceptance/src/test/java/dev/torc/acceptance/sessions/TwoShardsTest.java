@@ -249,14 +249,18 @@ class TwoShardsTest {
         RespConnection subscriber = connect(cluster.port(1), SessionCluster.APPLICATION_PASSWORD);
         String limit =
                 admin.expect("CONFIG", "GET", "maxmemory").get("maxmemory").text();
-        String policy = admin.expect("CONFIG", "GET", "maxmemory-policy").get("maxmemory-policy").text();
-        admin.expect("CONFIG", "SET", "notify-keyspace-events", "Ee", "maxmemory", "8mb", "maxmemory-policy", "allkeys-lru");
+        String policy = admin.expect("CONFIG", "GET", "maxmemory-policy")
+                .get("maxmemory-policy")
+                .text();
+        admin.expect(
+                "CONFIG", "SET", "notify-keyspace-events", "Ee", "maxmemory", "8mb", "maxmemory-policy", "allkeys-lru");
         try {
             subscriber.expect("SUBSCRIBE", "__keyevent@0__:evicted");
             List<String> keys =
                     IntStream.range(0, 600).mapToObj(i -> "page:" + i).toList();
-            SessionCluster.await().until(() -> askPrimaries("INFO memory").stream()
-                    .allMatch(info -> info.contains("maxmemory:" + (8 << 20))));
+            SessionCluster.await()
+                    .until(() -> askPrimaries("INFO memory").stream()
+                            .allMatch(info -> info.contains("maxmemory:" + (8 << 20))));
             Random random = new Random(1);
             byte[] incompressible = new byte[50_000];
             for (String key : keys) {
