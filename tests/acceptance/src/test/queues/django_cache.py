@@ -8,7 +8,9 @@ from django.conf import settings
 from django.core.cache import cache
 from django_redis import get_redis_connection
 
-settings.configure(CACHES={"default": {"BACKEND": "django_redis.cache.RedisCache", "LOCATION": os.environ["REDIS_URL"]}})
+settings.configure(
+    CACHES={"default": {"BACKEND": "django_redis.cache.RedisCache", "LOCATION": os.environ["REDIS_URL"]}}
+)
 store = get_redis_connection()
 
 rounds = 0

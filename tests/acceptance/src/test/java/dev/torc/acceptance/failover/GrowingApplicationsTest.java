@@ -59,7 +59,7 @@ class GrowingApplicationsTest {
     /** Repeats a step on its own thread. */
     private static final class Loop implements AutoCloseable {
         private static final int MAX_ROUNDS = 20_000;
-        private static final long PAUSE_NS = 50_000_000;
+        private static final long PAUSE_NS = 200_000_000;
 
         private final AtomicInteger rounds = new AtomicInteger();
         private final CompletableFuture<Void> thread;
