@@ -54,6 +54,13 @@ final class ClientCommand {
             return Answer.OK;
         }
 
+        if (words.count() > 4) {
+            return Answer.error(Errors.wrongSubcommandArity(words.text(1), "CLIENT"));
+        }
+        boolean writesOnly = words.count() > 3 && words.is(3, "write");
+        if (words.count() > 3 && !writesOnly && !words.is(3, "all")) {
+            return Answer.error(Errors.BAD_PAUSE_MODE);
+        }
         long millis;
         try {
             millis = Long.parseLong(words.text(2));
@@ -62,10 +69,6 @@ final class ClientCommand {
         }
         if (millis < 0 || millis > PAUSE_MAX_MS) {
             return Answer.error(millis < 0 ? Errors.TIMEOUT_NEGATIVE.text() : Errors.TIMEOUT_OUT_OF_RANGE.text());
-        }
-        boolean writesOnly = words.count() > 3 && words.is(3, "write");
-        if (words.count() > 3 && !writesOnly && !words.is(3, "all")) {
-            return Answer.error(Errors.BAD_PAUSE_MODE);
         }
         loop.proxy().pause().begin(millis, writesOnly);
         return Answer.OK;

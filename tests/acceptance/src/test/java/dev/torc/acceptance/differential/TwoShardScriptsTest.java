@@ -42,7 +42,6 @@ class TwoShardScriptsTest {
             new Listed("(?i).*: > INFO( default( cpu)?| errorstats)?", "has no `errorstats` section"),
             new Listed("CLIENT LIST in a transaction: b> CLIENT LIST .*", "before EXEC that a watched key has changed"),
             new Listed(".*: > CLIENT KILL USER nobody", "CLIENT KILL finds no clients of an unknown user"),
-            new Listed(".*: > CLIENT PAUSE (1 WRITE x|abc FOO)", "CLIENT PAUSE checks its arguments in another order"),
             new Listed(".*: raw> \"CLIENT REPLY OFF.r.nDEBUG .*", "such as SWAPDB, SAVE or DEBUG"));
 
     /** Steps after which the proxy would make a later command wait, as the manual says. */
