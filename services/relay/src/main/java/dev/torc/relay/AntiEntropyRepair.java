@@ -1,7 +1,6 @@
 package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RateLimit;
 import dev.torc.relay.Event.Digests.Scope;
 import dev.torc.store.hashing.SlotSet;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -199,7 +199,7 @@ final class AntiEntropyRepair extends Worker implements Receiver.Mending {
             return;
         }
         int first = theirs.firstSlot();
-        List<String> mine = digests(first, theirs.digests().size());
+        List<String> mine = digests(calls, first, theirs.digests().size());
         synchronized (toDo) {
             for (int i = 0; i < mine.size(); i++) {
                 if (!mine.get(i).equals(theirs.digests().get(i)) && theirs.rounds() > 0) {
@@ -211,16 +211,19 @@ final class AntiEntropyRepair extends Worker implements Receiver.Mending {
         }
     }
 
-    private List<String> digests(int firstSlot, int count) throws IOException {
-        String[] digests = new String[count];
+    /** A slot's digest is the sum of its keys' digests, so it does not depend on how they are placed. */
+    static List<String> digests(Nodes nodes, int firstSlot, int count) throws IOException {
+        long[] sums = new long[count];
         List<ClusterClient.Request> requests = new ArrayList<>();
-        for (int slot = firstSlot; slot < firstSlot + count; slot++) {
-            requests.add(new ClusterClient.Request(slot, NodeClient.words("REGION", "DIGEST", slot, slot)));
+        for (KeyShare share : KeyShare.of(nodes.slots())) {
+            for (int slot = firstSlot; slot < firstSlot + count; slot++) {
+                requests.add(share.request(slot, "REGION", "DIGEST", slot, slot));
+            }
         }
-        calls.call(
+        nodes.call(
                 requests,
-                (index, reply) -> digests[index] = reply.orThrow().item(0).text());
-        return Arrays.asList(digests);
+                (index, reply) -> sums[index % count] += HexFormat.fromHexDigitsToLong(reply.orThrow().item(0).text()));
+        return Arrays.stream(sums).mapToObj(HexFormat.of()::toHexDigits).toList();
     }
 
     /** Sends what is to be sent of the next slots. */
@@ -265,7 +268,7 @@ final class AntiEntropyRepair extends Worker implements Receiver.Mending {
             }
             if (rounds >= 0) {
                 Scope scope = (what[i] & RETOLD) != 0 && rounds < Event.ROUNDS ? Scope.HISTORY : Scope.KEYS;
-                batch.send(first + i, new Event.Digests(rounds, first + i, digests(first + i, next - i), scope));
+                batch.send(first + i, new Event.Digests(rounds, first + i, digests(calls, first + i, next - i), scope));
             }
             i = next;
         }

@@ -75,9 +75,10 @@ record InvalidationResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic
         }
         SlotMap map = nodes.slots();
         Reading reading = sendTags(map.primaries(), partitions, batch);
-        slots.stream().forEach(slot -> floors[slot] = reading.floorOf(map.primary(slot)));
         for (Node primary : map.primaries()) {
-            SlotSet own = slots.within(SlotSet.of(map.slotsOf(primary)));
+            SlotSet own = slots.within(map.hashSlotsOf(primary, KeyShare.DB));
+            long floor = reading.floorOf(primary);
+            own.stream().forEach(slot -> floors[slot] = Math.max(floors[slot], floor));
             sendPatterns(reading.patterns.getOrDefault(primary, List.of()), own, batch);
         }
         batch.await();

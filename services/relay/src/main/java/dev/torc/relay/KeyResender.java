@@ -1,7 +1,6 @@
 package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RateLimit;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.hashing.SlotSet;
@@ -51,18 +50,23 @@ record KeyResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic traffic)
     /** @param tagged gets the fingerprints of the tagged values in its slots */
     private void sendKeys(List<Integer> slots, Map<Integer, LongStream.Builder> tagged, OwnTopic.Batch batch)
             throws IOException {
-        Deque<ClusterClient.Request> pages = new ArrayDeque<>();
-        slots.forEach(slot -> pages.add(page(slot, "0", tagged.containsKey(slot))));
+        Deque<Page> pages = new ArrayDeque<>();
+        for (KeyShare share : KeyShare.of(nodes.slots())) {
+            slots.forEach(slot -> pages.add(new Page(share, slot, "0")));
+        }
         while (!pages.isEmpty()) {
-            List<ClusterClient.Request> asked = List.copyOf(pages);
+            List<Page> asked = List.copyOf(pages);
             pages.clear();
             long[] bytes = new long[1];
-            nodes.call(asked, (index, reply) -> {
+            List<ClusterClient.Request> requests = asked.stream()
+                    .map(page -> page.request(tagged.containsKey(page.slot)))
+                    .toList();
+            nodes.call(requests, (index, reply) -> {
                 int slot = asked.get(index).slot();
                 LongStream.Builder fingerprints = tagged.get(slot);
                 String cursor = reply.orThrow().item(0).text();
                 if (!cursor.equals("0")) {
-                    pages.add(page(slot, cursor, fingerprints != null));
+                    pages.add(new Page(asked.get(index).share, slot, cursor));
                 }
                 bytes[0] += sendPairs(slot, reply.item(1).items(), batch);
                 if (fingerprints != null) {
@@ -75,12 +79,12 @@ record KeyResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic traffic)
         }
     }
 
-    private static ClusterClient.Request page(int slot, String cursor, boolean wantsTagged) {
-        return new ClusterClient.Request(
-                slot,
-                wantsTagged
-                        ? NodeClient.words("REGION", "EVENTS", slot, cursor, "TAGGED")
-                        : NodeClient.words("REGION", "EVENTS", slot, cursor));
+    private record Page(KeyShare share, int slot, String cursor) {
+        ClusterClient.Request request(boolean wantsTagged) {
+            return wantsTagged
+                    ? share.request(slot, "REGION", "EVENTS", slot, cursor, "TAGGED")
+                    : share.request(slot, "REGION", "EVENTS", slot, cursor);
+        }
     }
 
     /** Sends pairs of a key and its state. Returns their bytes. */

@@ -2,7 +2,6 @@ package dev.torc.relay;
 
 import dev.torc.store.TagHistory;
 import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.Slots;
 import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -86,7 +85,7 @@ final class PartitionReader {
     private boolean needs(ReceivingShard shard, EventLog.Entry entry) {
         return mark(shard).offset() <= entry.offset()
                 && switch (entry.event()) {
-                    case Event.Key key -> shard.slots().contains(Slots.of(key.key()));
+                    case Event.Key key -> shard.has(key.key());
                     case Event.Match match -> !match.isRetold() || match.asOfMs() >= shard.heardMs();
                     case Event.Retold retold -> retold.tags().stream().anyMatch(tag -> mayLack(shard, tag));
                     case Event.Living living ->

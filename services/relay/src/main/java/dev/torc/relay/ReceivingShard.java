@@ -2,7 +2,10 @@ package dev.torc.relay;
 
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.marks.Marks;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -21,10 +24,27 @@ final class ReceivingShard {
         }
     }
 
+    /**
+     * The keys that a shard has.
+     *
+     * @param hashSlots those in which the keys may lie
+     */
+    private record Keys(SlotSet hashSlots, SlotSet homeSlots, Homes homes) {
+        static Keys of(RespValue marks) throws IOException {
+            SlotSet hashSlots = SlotSet.parse(marks.item(1).text());
+            return marks.items().size() < 5
+                    ? new Keys(hashSlots, hashSlots, Homes.NONE)
+                    : new Keys(
+                            hashSlots,
+                            SlotSet.parse(marks.item(3).text()),
+                            Homes.of(WholeDatabases.NONE, marks.item(4).text()));
+        }
+    }
+
     private final Nodes nodes;
     private final Node primary;
     private final String source;
-    private final SlotSet slots;
+    private final Keys keys;
 
     /** The marks that the shard had at first. */
     private final Marks found;
@@ -43,12 +63,12 @@ final class ReceivingShard {
     /** Whether the shard mends after events were lost. It then waits for the source's history too. */
     private boolean lacksHistory;
 
-    private ReceivingShard(Nodes nodes, Node primary, String source, String token, SlotSet slots, Marks found) {
+    private ReceivingShard(Nodes nodes, Node primary, String source, String token, Keys keys, Marks found) {
         this.nodes = nodes;
         this.primary = primary;
         this.source = source;
         this.token = token;
-        this.slots = slots;
+        this.keys = keys;
         this.found = found;
         this.log = found.log();
         this.heardMs = found.heardMs();
@@ -65,7 +85,7 @@ final class ReceivingShard {
                     primary,
                     source,
                     reply.item(0).text(),
-                    SlotSet.parse(reply.item(1).text()),
+                    Keys.of(reply),
                     Marks.parse(reply.item(2).text()));
         } catch (IllegalArgumentException e) {
             throw new IOException(primary.address() + ": " + e.getMessage(), e);
@@ -79,8 +99,14 @@ final class ReceivingShard {
         return RefusedException.check(primary.address(), reply);
     }
 
+    /** Returns the hash slots in which the shard's keys may lie: all, if it has those of a placement rule. */
     SlotSet slots() {
-        return slots;
+        return keys.hashSlots;
+    }
+
+    boolean has(byte[] key) {
+        return keys.homeSlots.contains(
+                keys.homes.hasRules(KeyShare.DB) ? keys.homes.of(KeyShare.DB, key) : Slots.of(key));
     }
 
     long heardMs() {

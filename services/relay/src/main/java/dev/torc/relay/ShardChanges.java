@@ -283,12 +283,12 @@ final class ShardChanges {
         in.hasLostTags = hasLostTags;
     }
 
-    /** Has the shards that have this one's slots by now wait for a region's replicated keys. Receivers ask for them. */
+    /** Has the shards that may have this one's keys by now wait for a region's replicated keys. Receivers ask for them. */
     private void awaitKeys(String region) throws IOException {
         SlotMap map = nodes.slots();
         SlotSet left = progress.slots();
         for (Node primary : map.primaries()) {
-            if (!left.without(SlotSet.of(map.slotsOf(primary))).equals(left)) {
+            if (!progress.slots().within(map.hashSlotsOf(primary, KeyShare.DB)).isEmpty()) {
                 ReceivingShard owner = ReceivingShard.ask(nodes, primary, region);
                 owner.awaitKeys();
                 left = left.without(owner.slots());

@@ -1,11 +1,9 @@
 package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespType;
 import dev.torc.store.hashing.SlotSet;
-import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +13,15 @@ import java.util.List;
  * one more for each few thousand keys. Doing a walk again does no harm.
  */
 final class SlotWalks {
-    private record Rest(SlotSet slots, long cursor) {}
+    private record Rest(KeyShare share, SlotSet slots, long cursor) {
+        ClusterClient.Request request(Object... words) {
+            return share.request(slots.first(), words);
+        }
+    }
 
     @FunctionalInterface
     private interface Command {
-        byte[][] words(Rest rest);
+        ClusterClient.Request request(Rest rest);
     }
 
     private SlotWalks() {}
@@ -31,7 +33,7 @@ final class SlotWalks {
      */
     static void match(Nodes nodes, String origin, Event.Match match) throws IOException {
         Command command = rest ->
-                NodeClient.words("REGION", "MATCH", match.pattern(), match.asOfMs(), rest.slots, rest.cursor, origin);
+                rest.request("REGION", "MATCH", match.pattern(), match.asOfMs(), rest.slots, rest.cursor, origin);
         walk(nodes, match.slots(), command);
     }
 
@@ -42,28 +44,34 @@ final class SlotWalks {
      */
     static void retain(Nodes nodes, String origin, Event.Living living) throws IOException {
         Command command = rest ->
-                NodeClient.words("REGION", "RETAIN", living.floor(), rest.slots, rest.cursor, living.list(), origin);
+                rest.request("REGION", "RETAIN", living.floor(), rest.slots, rest.cursor, living.list(), origin);
         walk(nodes, living.slots(), command);
     }
 
     private static void walk(Nodes nodes, SlotSet slots, Command command) throws IOException {
-        List<Rest> left = byShard(nodes.slots(), slots);
+        SlotMap map = nodes.slots();
+        List<Rest> left = new ArrayList<>();
+        for (KeyShare share : KeyShare.of(map)) {
+            for (SlotSet part : share.isOfRules() ? List.of(slots) : byShard(map, slots)) {
+                left.add(new Rest(share, part, 0));
+            }
+        }
+        left.removeIf(rest -> rest.slots.isEmpty());
         while (!left.isEmpty()) {
             List<Rest> asked = List.copyOf(left);
             left.clear();
-            List<ClusterClient.Request> requests = asked.stream()
-                    .map(rest -> new ClusterClient.Request(rest.slots.first(), command.words(rest)))
-                    .toList();
+            List<ClusterClient.Request> requests = asked.stream().map(command::request).toList();
             nodes.call(requests, (index, reply) -> {
                 if (reply.isError()) {
                     throw new IOException(reply.text());
                 }
+                Rest before = asked.get(index);
                 left.add(
                         reply.type() == RespType.INTEGER // the reply for a single slot
                                 ? new Rest(
-                                        reply.integer() == 0 ? SlotSet.NONE : asked.get(index).slots, reply.integer())
+                                        before.share, reply.integer() == 0 ? SlotSet.NONE : before.slots, reply.integer())
                                 : new Rest(
-                                        parse(reply.item(0).text()),
+                                        before.share, parse(reply.item(0).text()),
                                         reply.item(1).integer()));
             });
             left.removeIf(rest -> rest.slots.isEmpty());
@@ -71,17 +79,10 @@ final class SlotWalks {
     }
 
     /** The map may be old. A node then stops at the first slot that it does not have, and the walk goes on there. */
-    private static List<Rest> byShard(SlotMap map, SlotSet slots) {
-        List<Rest> parts = new ArrayList<>();
-        SlotSet others = slots;
-        for (Node primary : map.primaries()) {
-            SlotSet own = SlotSet.of(map.slotsOf(primary));
-            parts.add(new Rest(slots.within(own), 0));
-            others = others.without(own);
-        }
-        parts.add(new Rest(others, 0));
-        parts.removeIf(rest -> rest.slots.isEmpty());
-        return parts;
+    private static List<SlotSet> byShard(SlotMap map, SlotSet slots) {
+        return map.primaries().stream()
+                .map(primary -> slots.within(SlotSet.of(map.slotsOf(primary))))
+                .toList();
     }
 
     private static SlotSet parse(String slots) throws IOException {

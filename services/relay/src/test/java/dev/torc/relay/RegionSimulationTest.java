@@ -64,6 +64,25 @@ class RegionSimulationTest {
         playGaps(1, GAP_SEEDS - 1);
     }
 
+    @Large
+    @Test
+    void regionsMayHaveDifferentPlacementRules() throws IOException {
+        playRules(0, 1);
+    }
+
+    @Nightly
+    @Test
+    void regionsMayHaveDifferentPlacementRulesInMoreLives() throws IOException {
+        playRules(1, GAP_SEEDS - 1);
+    }
+
+    private void playRules(int skipped, int seeds) throws IOException {
+        play(skipped, seeds, _ -> 2, life -> life.withRules().withAllFaults());
+        play(skipped, seeds, _ -> 3, life -> life.withRules().withGaps());
+        assertThat(afterOthers).as("reads after another region's change").isGreaterThan(100L * seeds);
+        assertThat(promised).as("reads of values that had to be there").isGreaterThan(50L * seeds);
+    }
+
     private void playAllFaults(int skipped, int seeds) throws IOException {
         play(skipped, seeds, random -> 1 + random.nextInt(2), Life::withAllFaults);
 
@@ -132,11 +151,32 @@ class RegionSimulationTest {
         private boolean mayLose;
         private boolean hasGaps;
         private boolean hasFaults;
+        private boolean hasRules;
 
         Life(SimulatedRegions regions, SplittableRandom random, int numbers) {
             this.regions = regions;
             this.random = random;
             this.rule = new OneRule(regions, random, numbers);
+        }
+
+        /** Gives each region placement rules of its own, and changes them among the faults. */
+        Life withRules() {
+            hasRules = true;
+            regions.clusters.values().forEach(cluster -> {
+                toggleRule(cluster);
+                toggleRule(cluster);
+                toggleRule(cluster);
+            });
+            return this;
+        }
+
+        /** The prefixes match the keys' hash tags. */
+        private void toggleRule(SimulatedCluster cluster) {
+            List<String> prefixes = List.of("TAGGED", "S", "HASH", "COUNTER", "LIST");
+            String prefix = prefixes.get(random.nextInt(prefixes.size()));
+            rule.note(cluster.name + " adds or removes the rule for " + prefix);
+            snapshots.removeIf(snapshot -> snapshot.cluster == cluster);
+            cluster.toggleRule(prefix);
         }
 
         void withAllFaults() {
@@ -242,6 +282,8 @@ class RegionSimulationTest {
                     fail(choice, cluster, shard);
                 } else if (choice >= 12 && choice < 12 + Gap.values().length && hasGaps) {
                     loseEvents(Gap.values()[choice - 12], cluster, shard);
+                } else if (choice >= 20 && choice < 23 && hasRules) {
+                    toggleRule(cluster);
                 } else if (choice >= 110) {
                     rule.note("values of " + cluster.name + "'s shard " + shard + " go to the SSD");
                     cluster.primaries.get(shard).ssd.takeValues();

@@ -10,8 +10,11 @@ import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.rule.Confirmed;
 import dev.torc.relay.rule.Regions;
+import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.PlacementRules;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.topology.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -59,6 +62,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     private final Replies replies = new Replies();
     private final List<Node> addresses = new ArrayList<>();
     private short[] owners = new short[Slots.COUNT];
+    private Homes homes = Homes.NONE;
     private SlotMap map;
     private long epoch = 1;
 
@@ -91,6 +95,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
 
     private SimulatedServer server(int shard, boolean isReplica) {
         SimulatedServer server = new SimulatedServer(view(shard, isReplica), seeds.nextLong(), this::runEverywhere);
+        server.keyspace.homes(homes);
         server.commands.advance(clockMs.getAsLong() - server.commands.nowMs());
         server.run(
                 server.peer,
@@ -135,7 +140,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     }
 
     int shardOf(String key) {
-        return owners[Slots.of(key.getBytes(StandardCharsets.ISO_8859_1))];
+        return owners[homes.ofLatin1(0, key)];
     }
 
     Stream<SimulatedServer> servers() {
@@ -191,7 +196,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     }
 
     /** Moves those slots of a range that a shard has to the other one. */
-    void move(int from, int first, int last) throws IOException {
+    void move(int from, int first, int last) {
         short[] next = owners.clone();
         BitSet moving = new BitSet();
         for (int slot = first; slot <= last; slot++) {
@@ -201,10 +206,40 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         if (moving.isEmpty() || map.slotsOf(address(from)).equals(moving)) {
             return;
         }
-        SimulatedMove move = new SimulatedMove(primaries.get(from), primaries.get(1 - from), SlotSet.of(moving));
+        SlotSet slots = SlotSet.of(moving);
+        SimulatedMove move = new SimulatedMove(primaries.get(from), primaries.get(1 - from), slots, homes.select(slots), false);
         move.copy();
         owners = next;
-        map = SlotMap.of(slot -> addresses.get(owners[slot]));
+        commit(move);
+    }
+
+    /** Adds a placement rule for a prefix, or removes it. As in a real cluster, a waiting pattern prevents that. */
+    void toggleRule(String prefix) {
+        if (primaries.stream().anyMatch(primary -> primary.keyspace.notes().hasPatterns())) {
+            return;
+        }
+        PlacementRules.Names names = new PlacementRules.Names(List.of(prefix), List.of());
+        PlacementRules rules = homes.rules();
+        boolean adds = rules.overlapping(0, names).isEmpty();
+        PlacementRules.Group group = rules.with(0, names).overlapping(0, names).getFirst();
+        PlacementRules next = adds ? rules.with(0, names) : rules.without(group, names);
+        int home = owners[group.slot()];
+        int from = adds ? 1 - home : home;
+        Homes step = Homes.of(WholeDatabases.NONE, rules + "/" + next + "/" + group.slot() + "/" + slotsOf(1 - home));
+        SimulatedMove move =
+                new SimulatedMove(primaries.get(from), primaries.get(1 - from), slotsOf(from), step.selectSwitched(), true);
+        move.copy();
+        homes = Homes.of(WholeDatabases.NONE, next.toString());
+        servers().forEach(server -> server.keyspace.homes(homes));
+        commit(move);
+    }
+
+    private SlotSet slotsOf(int shard) {
+        return SlotSet.of(map.slotsOf(address(shard)));
+    }
+
+    private void commit(SimulatedMove move) {
+        map = SlotMap.of(slot -> addresses.get(owners[slot]), homes);
         epoch++;
         showTopology();
         move.end();
@@ -238,7 +273,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
             if (isInVain(request)) {
                 continue;
             }
-            RespValue reply = run(owners[request.slot()], request.words());
+            RespValue reply = run(shardOf(request), request.words());
             if (reply.isError() && reply.text().startsWith("BUSY")) {
                 throw new IOException(reply.text()); // as a client does whose patience is over
             }
@@ -247,9 +282,13 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         mayLoseReply();
     }
 
+    private int shardOf(ClusterClient.Request request) {
+        return owners[request.key() instanceof byte[] key ? homes.of(0, key) : request.slot()];
+    }
+
     private boolean isInVain(ClusterClient.Request request) {
         return new String(request.words()[1], StandardCharsets.ISO_8859_1).equals("EVENTS")
-                && !usedSlots.contains(request.slot());
+                && !usedSlots.contains(Integer.valueOf(new String(request.words()[2], StandardCharsets.US_ASCII)));
     }
 
     @Override

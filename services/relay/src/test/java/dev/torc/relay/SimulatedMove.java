@@ -11,22 +11,26 @@ import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.KeySelection;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.notes.SparedNotes;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Moves slots between two simulated primaries by the real feed, while nobody writes. */
-record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slots) {
+/**
+ * Moves keys between two simulated primaries by the real feed, while nobody writes.
+ *
+ * @param slots those that move, or all of the source if placement rules change
+ */
+record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slots, KeySelection keys, boolean isOfRules) {
     /** Copies the keys, their marks and the unfinished patterns. The topology changes afterwards. */
-    void copy() throws IOException {
+    void copy() {
         SparedNotes patterns = new SparedNotes();
         Set<String> marks = new HashSet<>();
-        source.copy(slots, target.keyspace, change -> {
+        source.copy(keys, target.keyspace, change -> {
             if (change.effect() != Change.Effect.NOTE) {
                 adopt(target, change);
             } else if (MarkNotes.isOne(change)) {
@@ -37,6 +41,10 @@ record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slo
         });
         target.keyspace.lockAll();
         try {
+            if (isOfRules) {
+                SourceMarks.of(target.commands.server()).lowerTo(MarkNotes.read(marks).of(slots));
+                return;
+            }
             SourceMarks.of(target.commands.server())
                     .arrive(slots, MarkNotes.read(marks).of(slots), SlotSet.ALL);
             PatternInvalidations own = PatternInvalidations.of(target.commands.server());
@@ -63,9 +71,10 @@ record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slo
         record Name(int db, byte[] key) {}
         List<Name> names = new ArrayList<>();
         Keyspace keyspace = source.keyspace;
-        Leases.of(source.commands.server()).forget(keyspace, slots);
+        Leases.of(source.commands.server()).forget(keyspace, isOfRules ? SlotSet.ALL.without(slots) : slots);
         keyspace.lockAll();
-        slots.forEachRange((first, last) -> {
+        RangeWalk.Visitor collector = (db, _, record) -> names.add(new Name(db, Record.keyToArray(record)));
+        keys.hashSlots().forEachRange((first, last) -> {
             long done = SlotSet.firstHash(first) - 1;
             do {
                 done = new RangeWalk(keyspace)
@@ -74,7 +83,7 @@ record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slo
                                 SlotSet.lastHash(last),
                                 1 << 20,
                                 1 << 20,
-                                (db, _, record) -> names.add(new Name(db, Record.keyToArray(record))));
+                                collector.within(keys));
             } while (done != SlotSet.lastHash(last));
         });
         keyspace.unlockAll();

@@ -30,7 +30,7 @@ import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
-import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.KeySelection;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -195,14 +195,14 @@ final class SimulatedServer implements AutoCloseable {
         keyspace.lockAll();
         keyspace.clear();
         keyspace.unlockAll();
-        saved.copy(SlotSet.ALL, keyspace, change -> ChangeReplay.apply(keyspace, change, new Key(), commands.nowMs()));
+        saved.copy(KeySelection.ALL, keyspace, change -> ChangeReplay.apply(keyspace, change, new Key(), commands.nowMs()));
     }
 
-    /** Gives the changes of a copy of some slots to a consumer, by the real feed. */
-    void copy(SlotSet slots, Keyspace target, Consumer<Change> to) {
+    /** Gives the changes of a copy of some keys to a consumer, by the real feed. */
+    void copy(KeySelection keys, Keyspace target, Consumer<Change> to) {
         RangeTarget copy = new RangeTarget(target, keyspace.hasher().seed(), (change, _) -> to.accept(change));
         try (Feed feed = new Feed(journal, journal.endPosition())) {
-            feed.copy(keyspace, keyspace.homes().select(slots), HashRange.of(slots), (_, _, _, _) -> {}, (slice, _) -> {
+            feed.copy(keyspace, keys, HashRange.of(keys.hashSlots()), (_, _, _, _) -> {}, (slice, _) -> {
                 try {
                     copy.slice(slice.address(), slice.length(), commands.nowMs());
                 } catch (BadFrameException e) {

@@ -5,6 +5,7 @@ import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.topology.Node;
@@ -43,7 +44,11 @@ public final class SlotMap {
 
     /** Creates the map of a cluster without replicas. */
     public static SlotMap of(IntFunction<Node> primary) {
-        return new SlotMap(primary, Map.of(), true, Homes.NONE);
+        return of(primary, Homes.NONE);
+    }
+
+    public static SlotMap of(IntFunction<Node> primary, Homes homes) {
+        return new SlotMap(primary, Map.of(), true, homes);
     }
 
     /** Creates the map of a server without a cluster. */
@@ -178,6 +183,11 @@ public final class SlotMap {
             slots.set(first, end, bySlot[first].equals(primary));
         }
         return slots;
+    }
+
+    /** Returns the hash slots in which a primary's keys of a database may lie: all, if it has a placement rule's. */
+    public SlotSet hashSlotsOf(Node primary, int database) {
+        return homes.hashSlots(database, SlotSet.of(slotsOf(primary)));
     }
 
     /** Returns the first later slot that has another object as its primary. */

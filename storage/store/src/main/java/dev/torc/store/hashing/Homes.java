@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,9 @@ public final class Homes {
 
     private static final int[] NO_SLOTS = {};
 
+    /** The hidden database has the regions' stamps for database 0, which must stay with their keys. */
+    private static final int HIDDEN = 0xFFFF;
+
     /** @param slots the home slots of its rules, ascending */
     private record Database(RuleTable table, @Nullable RuleTable next, int[] slots) {}
 
@@ -48,6 +52,7 @@ public final class Homes {
     private final PlacementRules rules;
     private final @Nullable Change change;
     private final String text;
+    private final int digest;
     private final @Nullable Database[] databases;
 
     private Homes(WholeDatabases pinned, PlacementRules rules, @Nullable Change change, String text) {
@@ -55,6 +60,9 @@ public final class Homes {
         this.rules = rules;
         this.change = change;
         this.text = text;
+        CRC32C sum = new CRC32C();
+        sum.update(text.getBytes(StandardCharsets.US_ASCII));
+        this.digest = (int) sum.getValue();
         PlacementRules next = change == null ? rules : change.next;
         int ruled =
                 both(rules.groups(), next.groups()).mapToInt(Group::db).max().orElse(-1) + 1;
@@ -94,6 +102,11 @@ public final class Homes {
         return text;
     }
 
+    /** Returns a checksum of the {@link #text}. */
+    public int digest() {
+        return digest;
+    }
+
     /** Whether keys are on their way to other shards because the rules change. */
     public boolean isChanging() {
         return change != null;
@@ -109,7 +122,8 @@ public final class Homes {
     }
 
     private @Nullable Database database(int db) {
-        return db >= 0 && db < databases.length ? databases[db] : null;
+        int number = db == HIDDEN ? 0 : db;
+        return number >= 0 && number < databases.length ? databases[number] : null;
     }
 
     /** Whether any key of a database may have another home than its hash slot. */
@@ -217,6 +231,11 @@ public final class Homes {
             }
         }
         return homes;
+    }
+
+    /** Returns the hash slots in which one database's keys of some home slots may lie. */
+    public SlotSet hashSlots(int db, SlotSet homes) {
+        return hasRuleIn(db, homes) ? SlotSet.ALL : homes;
     }
 
     /** Selects the keys of some home slots. */

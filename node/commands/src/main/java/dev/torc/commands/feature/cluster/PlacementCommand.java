@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.hashing.PlacementRules.Group;
@@ -60,10 +59,6 @@ final class PlacementCommand {
         if (adds && call.keyspace().homes().pinned().has(db)) {
             call.reply().ok(); // all of its keys are together already
             return;
-        }
-        if (adds && db == 0 && LocalRegion.of(call.server()).isOn()) {
-            throw new CommandException("ERR database 0 cannot have placement rules while region is set, because"
-                    + " relays find keys by hash slot (expected: hash tags, or another database)");
         }
         await(call, done -> cluster.place(adds, db, names, done));
     }

@@ -4,6 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.commands.feature.stats.SourceMarks;
+import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.Marks;
 
 /**
@@ -25,9 +27,6 @@ final class MarksCommand {
         if (!RegionClocks.isSource(source)) {
             throw new CommandException("ERR source (expected: the name of a region, or KIND:NAME, in lowercase)");
         }
-        if (call.count() == 3 && !RegionClocks.isOutside(source)) {
-            ShardsCommand.requireHashSlots(call);
-        }
         SourceMarks marks = SourceMarks.of(call.server());
         try {
             if (call.count() > 3) {
@@ -36,10 +35,18 @@ final class MarksCommand {
         } catch (IllegalArgumentException e) {
             throw new CommandException("ERR " + e.getMessage());
         }
-        call.reply().array(3);
-        call.reply().bulk(marks.token());
-        call.reply().bulk(marks.slots().toString());
+        String token = marks.token(); // the rules must be no older than the token
+        Homes homes = call.keyspace().homes();
+        SlotSet slots = marks.slots();
+        boolean showsRules = call.count() == 3 && !RegionClocks.isOutside(source) && homes.hasRules(RegionCommands.DB);
+        call.reply().array(showsRules ? 5 : 3);
+        call.reply().bulk(token);
+        call.reply().bulk((showsRules ? homes.hashSlots(RegionCommands.DB, slots) : slots).toString());
         call.reply().bulk(marks.all().getOrDefault(source, Marks.NONE).toString());
+        if (showsRules) {
+            call.reply().bulk(slots.toString());
+            call.reply().bulk(homes.text());
+        }
     }
 
     private static void change(Call call, SourceMarks marks, String source) {

@@ -24,8 +24,8 @@ final class RegionErrors {
     static final ErrorReply BAD_SLOTS =
             ErrorReply.of("ERR hash slots (expected: the first and the last of at most 256 slots, 0 to 16383)");
 
-    static final ErrorReply PLACEMENT_RULES = ErrorReply.of("ERR relays cannot serve a cluster with several shards"
-            + " and placement rules in database 0 (expected: none in torc cluster placement list)");
+    static final ErrorReply OTHER_RULES = ErrorReply.of("CHANGED the placement rules or their shards are not as the"
+            + " relay assumes. If this persists, upgrade the relay");
 
     static final ErrorReply BAD_SLOT = ErrorReply.of("ERR hash slot (expected: 0 to 16383)");
     static final ErrorReply BAD_SLOT_SET = ErrorReply.of("ERR slots (expected: like 0-99,200, from 0 to 16383)");

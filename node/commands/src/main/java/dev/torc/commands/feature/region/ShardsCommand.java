@@ -1,7 +1,6 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
@@ -10,8 +9,8 @@ import dev.torc.store.hashing.SlotSet;
 import java.util.BitSet;
 
 /**
- * REGION SHARDS: all shards, also those without slots. For each its name, its primary's host and port, and its slots as
- * text. An empty host and the port 0 stand for those that the client has used.
+ * REGION SHARDS: all shards, also those without slots. For each its name, its primary's host and port, and as text the
+ * hash slots in which its keys of database 0 may lie. An empty host and the port 0 stand for those that the client has used.
  */
 final class ShardsCommand {
     private ShardsCommand() {}
@@ -25,7 +24,6 @@ final class ShardsCommand {
             return;
         }
         ClusterView view = cluster.view();
-        requireHashSlots(call);
         ClusterEndpoints endpoints = new ClusterEndpoints(call.server().settings().cluster, call.client());
         reply.array(view.shards().size());
         for (int i = 0; i < view.shards().size(); i++) {
@@ -34,16 +32,8 @@ final class ShardsCommand {
             view.slots(i).forEach(range -> slots.set(range.first(), range.last() + 1));
             String host = endpoints.host(shard.primary());
             host = host == null || host.equals("?") ? "" : host;
-            shard(reply, shard.id(), host, endpoints.port(shard.primary()), SlotSet.of(slots));
-        }
-    }
-
-    /** Stops a relay, which finds keys by hash slot, before it can miss those that a placement rule has moved. */
-    static void requireHashSlots(Call call) {
-        if (call.server().cluster() instanceof Cluster cluster
-                && cluster.view().shards().size() > 1
-                && call.keyspace().homes().hasRules(RegionCommands.DB)) {
-            throw new CommandException(RegionErrors.PLACEMENT_RULES);
+            SlotSet hashSlots = call.keyspace().homes().hashSlots(RegionCommands.DB, SlotSet.of(slots));
+            shard(reply, shard.id(), host, endpoints.port(shard.primary()), hashSlots);
         }
     }
 

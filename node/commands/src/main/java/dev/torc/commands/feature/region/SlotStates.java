@@ -48,24 +48,27 @@ final class SlotStates {
         }
         int first = (int) call.integer(2);
         int last = (int) call.integer(3);
-        call.reply().array(last - first + 1);
+        KeyShare share = new KeyShare(call, 4);
+        List<String> sums = new ArrayList<>();
         for (int slot = first; slot <= last; slot++) {
             long digest = 0;
             long next = SlotSet.firstHash(slot);
             do {
-                Slice slice = new Slice(call, slot, next);
+                Slice slice = new Slice(call, share, slot, next);
                 digest += slice.digest;
                 next = slice.next;
             } while (next != 0);
-            call.reply().bulk(String.format("%016x", digest));
+            sums.add(String.format("%016x", digest));
         }
+        call.reply().texts(sums);
     }
 
     void events(Call call) {
         int slot = (int) Options.between(call, 2, 0, Slots.COUNT - 1, RegionErrors.BAD_SLOT);
         long first = SlotSet.firstHash(slot);
-        Slice slice = new Slice(call, slot, first + SlotWalk.offset(call, 3));
-        boolean wantsTagged = call.count() == 5 && call.is(4, "tagged");
+        boolean wantsTagged = call.count() > 4 && call.is(4, "tagged");
+        KeyShare share = new KeyShare(call, wantsTagged ? 5 : 4);
+        Slice slice = new Slice(call, share, slot, first + SlotWalk.offset(call, 3));
         TurnWrites.of(call).addTelling();
         call.reply().array(wantsTagged ? 3 : 2);
         call.reply().bulk(Long.toString(SlotWalk.cursor(call, slice.next == 0 ? 0 : slice.next - first)));
@@ -89,13 +92,13 @@ final class SlotStates {
         /** The hash at which the next slice begins, or 0 at the slot's end. */
         long next;
 
-        Slice(Call call, int slot, long from) {
+        Slice(Call call, KeyShare share, int slot, long from) {
             Keyspace keyspace = call.keyspace();
             Partition partition = keyspace.partitionOf(from);
             boolean wantsEvents = call.spec().fullName().equals("region|events");
             partition.runLocked(() -> {
-                if (wantsEvents) {
-                    SlotWalk.requireLeads(call, slot);
+                if (wantsEvents || keyspace.homes().hasRules(RegionCommands.DB)) {
+                    share.requireHere(slot);
                 }
                 Set<String> found = new LinkedHashSet<>();
                 long end = SlotSet.lastHash(slot);
@@ -104,7 +107,7 @@ final class SlotStates {
                     long name = Record.keyAddress(record, layout);
                     int length = Record.keyLength(layout);
                     boolean isWanted = db == RegionCommands.DB || db == Keyspace.HIDDEN && wantsEvents;
-                    if (isWanted && regions.config().isReplicated(name, length)) {
+                    if (isWanted && regions.config().isReplicated(name, length) && share.has(record)) {
                         found.add(NativeText.latin1(Record.keyToArray(record)));
                     }
                 });

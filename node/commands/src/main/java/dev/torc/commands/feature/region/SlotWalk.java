@@ -3,7 +3,6 @@ package dev.torc.commands.feature.region;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
-import dev.torc.commands.call.environment.Cluster;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
@@ -25,6 +24,7 @@ final class SlotWalk {
 
     private static final int RECORDS_UNDER_LOCK = 512;
     private static final int SLOTS_UNDER_LOCK = 64;
+    private static final int SHARE_ARGUMENT = 7;
     private static final long WITHIN_SLOT = SlotSet.lastHash(0);
 
     /** What a walk is for. Its partition is locked for each call. */
@@ -40,6 +40,7 @@ final class SlotWalk {
 
     private final Call call;
     private final SlotSet slots;
+    private final KeyShare share;
     private final NativeText names = new NativeText();
     private final Key key = new Key();
     private int slot;
@@ -52,11 +53,8 @@ final class SlotWalk {
     /** @param at index of the argument with the slots. The cursor follows it */
     SlotWalk(Call call, int at) {
         this.call = call;
-        try {
-            this.slots = SlotSet.parse(call.text(at));
-        } catch (IllegalArgumentException e) {
-            throw new CommandException(RegionErrors.BAD_SLOT_SET);
-        }
+        this.slots = KeyShare.slotsIn(call, at);
+        this.share = new KeyShare(call, SHARE_ARGUMENT);
         this.slot = firstFrom(0);
         if (slot == Slots.COUNT) {
             throw new CommandException(RegionErrors.BAD_SLOT_SET);
@@ -84,10 +82,10 @@ final class SlotWalk {
             Partition partition = call.keyspace().partitionOf(SlotSet.firstHash(slot));
             partition.lock();
             try {
-                if (slot != first && !leads(call, slot)) {
+                if (slot != first && !share.isHere(slot)) {
                     return;
                 }
-                requireLeads(call, slot);
+                share.requireHere(slot);
                 if (!partition.equals(entered)) {
                     work.enter(partition);
                     entered = partition;
@@ -102,13 +100,13 @@ final class SlotWalk {
     private void slice(Partition partition, Work work) {
         int last = slot;
         int end = Math.min(slot + SLOTS_UNDER_LOCK, Slots.COUNT);
-        while (last + 1 < end && slots.contains(last + 1) && leads(call, last + 1)) {
+        while (last + 1 < end && slots.contains(last + 1) && share.isHere(last + 1)) {
             last++;
         }
         Set<String> found = new LinkedHashSet<>();
         RangeWalk.Visitor finder = (db, _, record) -> {
             records++;
-            if (work.wants(db, record)) {
+            if (work.wants(db, record) && share.has(record)) {
                 found.add(NativeText.latin1(Record.keyToArray(record)));
             }
         };
@@ -134,18 +132,6 @@ final class SlotWalk {
         call.reply().array(2);
         call.reply().bulk(left.toString());
         call.reply().integer(cursor());
-    }
-
-    /** Fails unless this server has a slot's keys. The slot's partition is locked. */
-    static void requireLeads(Call call, int slot) {
-        if (!leads(call, slot)) {
-            throw new CommandException("TRYAGAIN slot " + slot + " is moving, or is another shard's");
-        }
-    }
-
-    private static boolean leads(Call call, int slot) {
-        Cluster cluster = call.server().cluster();
-        return cluster == null || cluster.view().leads(slot);
     }
 
     /** Returns the cursor for a hash, which is counted from the first one of its slot. */

@@ -26,6 +26,8 @@
  * REGION INFO                              a map: region, number, clock, counters
  * </pre>
  *
+ * <p>MATCH, RETAIN, DIGEST and EVENTS take hash slots. Placement rules divide each among shards ({@code KeyShare}).
+ *
  * <p><b>Events</b> describe the key's current state, not a change, so a relay may drop all but the last event of a key,
  * send it twice, or late. It asks for events when it sends them.
  *
