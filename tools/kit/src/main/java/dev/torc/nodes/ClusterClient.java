@@ -172,7 +172,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Lists the keys of the selected database at all primaries. Slots that get another primary meanwhile are listed
-     * again there. So each key that exists all the time comes at least once. The scan waits for a slot that Redis is
+     * again there, and all are if placement rules change. So each key that exists all the time comes at least once. The scan waits for a slot that Redis is
      * moving key by key.
      *
      * @param pattern as for MATCH; null for all keys
@@ -182,14 +182,20 @@ public final class ClusterClient implements AutoCloseable {
         BitSet left = new BitSet();
         left.set(0, Slots.COUNT);
         Set<Node> done = new HashSet<>();
+        String[] rules = {""};
         while (!left.isEmpty()) {
             left.andNot(retry(map -> {
+                if (!rules[0].equals(map.homes().text())) { // keys may have moved to slots that are done
+                    rules[0] = map.homes().text();
+                    left.set(0, Slots.COUNT);
+                }
                 Node primary = map.primary(left.nextSetBit(0));
                 // The first visit takes keys of any slot, since Redis moves keys before their slot.
                 Predicate<byte[]> isWanted =
                         done.contains(primary) ? key -> left.get(map.homes().of(database, key)) : _ -> true;
                 BitSet listed = scan(
                         primary,
+                        rules[0],
                         left,
                         pattern,
                         count,
@@ -201,9 +207,9 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Lists a primary's keys. Returns those of some slots that it had from beginning to end. */
-    private BitSet scan(Node primary, BitSet slots, byte @Nullable [] pattern, int count, Keys keys)
+    private BitSet scan(Node primary, String rules, BitSet slots, byte @Nullable [] pattern, int count, Keys keys)
             throws IOException {
-        BitSet own = cluster.asKnownBy(primary).slotsOf(primary);
+        BitSet own = slotsUnder(rules, primary);
         own.and(slots);
         own.andNot(at(primary, this::leavingSlots));
         KeyScan scan = new KeyScan(own.isEmpty() ? List.of() : List.of(primary), pattern, this::callAt);
@@ -216,11 +222,17 @@ public final class ClusterClient implements AutoCloseable {
             }
         }
         own.andNot(at(primary, this::leavingSlots)); // comes first, since a move may end between the two questions
-        own.and(cluster.asKnownBy(primary).slotsOf(primary));
+        own.and(slotsUnder(rules, primary));
         if (own.isEmpty()) {
             throw new IOException(primary.address() + ": its slots are moving");
         }
         return own;
+    }
+
+    /** Returns a primary's slots, or none if it has other placement rules. */
+    private BitSet slotsUnder(String rules, Node primary) throws IOException {
+        SlotMap known = cluster.asKnownBy(primary);
+        return known.homes().text().equals(rules) ? known.slotsOf(primary) : new BitSet();
     }
 
     /** Returns the slots that Redis is moving away from a primary. It still has them, but only some of their keys. */

@@ -9,7 +9,7 @@ import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import dev.torc.store.KeyspaceWalks;
-import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.List;
 
 /** Sends each call of SCAN to the node that its cursor names. {@link ScanPage} tells the two ways. */
@@ -49,19 +49,17 @@ final class KeyScans {
         boolean isOfRules = ScanCursor.isOfRules(number, shards.size());
         if (placement.isCluster() && (number == 0 || cursor.bySlots() || isOfRules) && count != MALFORMED) {
             int database = client.state().database;
-            int whole = loop.proxy().homeOfWhole(placement, database);
+            boolean isPinned = loop.proxy().whole().has(database);
             request.merge = ScanPage.ofSlots(
-                    whole != Homes.NO_SLOT, placement.connected().size(), shards.size());
+                    isPinned, placement.connected().size(), shards.size());
             encoder.word("CLUSTERSCAN");
             if (isOfRules) {
                 int mark = ScanCursor.ruleMarkOf(number);
-                int[] homes = placement.homes().slotsOfRules(database);
-                int index = ScanCursor.ruleIndex(mark);
-                request.group = index < homes.length ? homes[index] : 0; // a node restarts a pass that does not fit
-                encoder.word(ClusterCursor.ofRules(mark, request.group, ScanCursor.roundedForRules(number))
-                        .text());
+                long position = ScanCursor.roundedForRules(number);
+                request.group = slotOfRules(placement.homes().slotsOfRules(database), mark, position);
+                encoder.word(ClusterCursor.ofRules(mark, request.group, position).text());
             } else {
-                request.group = whole != Homes.NO_SLOT ? whole : (int) KeyspaceWalks.slotOfCursor(cursor.position());
+                request.group = isPinned ? WholeDatabases.homeOf(database) : (int) KeyspaceWalks.slotOfCursor(cursor.position());
                 encoder.word(ClusterCursor.shortText(cursor.node(), request.group, cursor.position()));
             }
         } else {
@@ -77,6 +75,14 @@ final class KeyScans {
         }
         loop.dispatcher().send(client, request, encoder);
         return true;
+    }
+
+    private static int slotOfRules(int[] homes, int mark, long position) {
+        int index = ScanCursor.ruleIndex(mark);
+        if (index == ScanCursor.FIRST_PASS) {
+            return (int) KeyspaceWalks.slotOfCursor(position);
+        }
+        return index < homes.length ? homes[index] : 0; // a node restarts a scan that does not fit
     }
 
     /** Returns the option COUNT, or {@link #MALFORMED} if any option is wrong. */

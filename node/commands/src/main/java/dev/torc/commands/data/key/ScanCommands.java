@@ -52,10 +52,7 @@ final class ScanCommands {
         if (cursor.node() == shortProcess(call)) {
             return cursor.position();
         }
-        // A scan that began with several shards has left the keys under placement rules for its end.
-        return call.keyspace().homes().hasRules(call.db())
-                ? 0
-                : KeyspaceWalks.cursorOfSlot((int) KeyspaceWalks.slotOfCursor(cursor.position()));
+        return KeyspaceWalks.cursorOfSlot((int) KeyspaceWalks.slotOfCursor(cursor.position()));
     }
 
     private static int shortProcess(Call call) {

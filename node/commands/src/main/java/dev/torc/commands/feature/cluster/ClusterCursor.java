@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.cluster;
 
+import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.store.hashing.Slots;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
@@ -33,6 +34,10 @@ public record ClusterCursor(String process, int slot, long position) {
 
     public int ruleMark() {
         return Integer.parseInt(process.substring(1));
+    }
+
+    int ruleIndex() {
+        return ScanCursor.ruleIndex(ruleMark());
     }
 
     static ClusterCursor startOf(int slot) {

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.data.collection.KeyPage;
+import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.KeyspaceWalks;
@@ -15,6 +16,7 @@ import dev.torc.store.types.ValueType;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * least once, also while slots move and primaries change.
  *
  * <p>Each process orders the keys of a slot by its own secret seed. So a cursor that another process has made begins
- * its slot again. All keys of a whole database count as keys of its home slot.
+ * its slot again. All keys of a pinned database count as keys of its home slot.
  *
  * <p>With several shards, the keys under other placement rules are left for a {@link RuledScan} at the end. With one
  * shard they come in their hash slots, as in the SCAN of a session, with which the cursors are interchangeable.
@@ -33,7 +35,7 @@ final class ClusterScan {
     private final Call call;
     private final Homes homes;
 
-    /** The home slot of the whole database, or {@link Homes#NO_SLOT}. */
+    /** The home slot of a pinned database, or {@link Homes#NO_SLOT}. */
     private final int wholeHome;
 
     /** Whether keys under rules are left for a {@link RuledScan}. */
@@ -58,7 +60,7 @@ final class ClusterScan {
     private ClusterScan(Call call) {
         this.call = call;
         this.homes = call.keyspace().homes();
-        this.wholeHome = homes.ofWhole(call.db());
+        this.wholeHome = homes.pinned().has(call.db()) ? homes.ofWhole(call.db()) : Homes.NO_SLOT;
     }
 
     static void scan(Call call, ClusterView view) {
@@ -108,32 +110,29 @@ final class ClusterScan {
      * @param cursor null at the iteration's start
      */
     private @Nullable ClusterCursor next(@Nullable ClusterCursor cursor, ClusterView view, KeyPage page) {
-        hasTwoPasses = hasSomeRules() && (view.shards().size() > 1 || onlySlot >= 0);
-        boolean isInSecondPass = cursor != null && cursor.isOfRules();
+        hasTwoPasses = wholeHome == Homes.NO_SLOT && homes.hasRules(call.db()) && (view.shards().size() > 1 || onlySlot >= 0);
         if (!hasTwoPasses) {
-            boolean restarts = isInSecondPass || cursor != null && !canResumeWithRules(cursor);
-            return goOn(restarts ? null : cursor, view, page);
+            return goOn(cursor != null && cursor.isOfRules() ? null : cursor, view, page);
         }
         IntPredicate isWanted = slot -> onlySlot < 0 || slot == onlySlot;
         RuledScan ruled = new RuledScan(call, view, homes, isWanted);
-        if (cursor == null || !isInSecondPass) {
-            return goOn(cursor, view, page) instanceof ClusterCursor next ? next : ruled.start();
+        if (cursor == null || !cursor.isOfRules()) {
+            return firstPass(cursor, ruled, view, page); // such a scan has skipped no key so far
+        }
+        if (!ruled.accepts(cursor)) {
+            return firstPass(null, ruled, view, page);
+        }
+        if (cursor.ruleIndex() == ScanCursor.FIRST_PASS) {
+            return firstPass(new ClusterCursor(process(), cursor.slot(), cursor.position()), ruled, view, page);
         }
         ruledSlots = isWanted.and(view::has);
         ClusterCursor next = ruled.goOn(cursor, page, count);
         return hasChanged(view, cursor.slot(), page) ? cursor : next;
     }
 
-    private boolean hasSomeRules() {
-        return wholeHome == Homes.NO_SLOT && homes.hasRules(call.db());
-    }
-
-    /** Returns false for a cursor that may have skipped keys, because it was made for another placement. */
-    private boolean canResumeWithRules(ClusterCursor cursor) {
-        if (hasSomeRules()) {
-            return cursor.isOf(process()) || cursor.slot() == 0 && cursor.position() == 0;
-        }
-        return wholeHome == Homes.NO_SLOT || cursor.slot() == wholeHome;
+    private @Nullable ClusterCursor firstPass(@Nullable ClusterCursor cursor, RuledScan ruled, ClusterView view, KeyPage page) {
+        ClusterCursor next = homes.isWhole(call.db()) ? null : goOn(cursor, view, page);
+        return next == null ? ruled.start() : ruled.inFirstPass(next.slot(), next.isOf(process()) ? next.position() : 0);
     }
 
     /** Discards a page if a slot may have left while it was walked, and its keys with it. */
@@ -146,10 +145,8 @@ final class ClusterScan {
         return true;
     }
 
-    /** Names this process in cursors. A scan in two passes has another name, so that one pass does not resume it. */
     private String process() {
-        int from = hasTwoPasses ? PROCESS_DIGITS : 0;
-        return call.server().process().runId().substring(from, from + PROCESS_DIGITS);
+        return call.server().process().runId().substring(0, PROCESS_DIGITS);
     }
 
     /** Like {@link #next}, for the pass through the hash slots. */
@@ -193,7 +190,8 @@ final class ClusterScan {
         String process = process();
         boolean isOwn = from.isOf(process) && slotAt(from.position()) == first;
         long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(wholeHome == Homes.NO_SLOT ? first : 0);
-        position = page.fill(position, count, at -> slotAt(at) > last);
+        LongPredicate isBeyond = at -> slotAt(at) > last;
+        position = hasTwoPasses ? RuledScan.fill(page, position, count, isBeyond) : page.fill(position, count, isBeyond);
         return position == 0 ? null : new ClusterCursor(process, (int) slotAt(position), position);
     }
 

@@ -7,7 +7,7 @@ package dev.torc.commands.feature.hosting;
  * <pre>
  *   bit  52   51        50        49 … 12                   11 … 0
  *        0    the node's cursor, 40 bits                    node
- *        0    its upper 32 bits, and a mark of 19 bits with a 1 inserted as bit 11: keys under placement rules
+ *        0    its upper 32 bits, and a mark of 19 bits with a 1 inserted as bit 11: a database with placement rules
  *        1    bySlots   rounded   its upper 38 bits of 52   node
  * </pre>
  *
@@ -34,6 +34,9 @@ public record ScanCursor(boolean bySlots, int node, long position, boolean isRou
     private static final int DIGEST_MASK = (1 << RULES_BIT) - 1;
     private static final int RULE_INDEX_MASK = 0xFF;
 
+    /** Stands for the index of a home slot while a scan with placement rules lists the other keys. */
+    public static final int FIRST_PASS = RULE_INDEX_MASK;
+
     public static final int SHARDS_MAX = 1 << NODE_BITS;
 
     /** The least COUNT behind a rounded cursor. A page of the repeated keys alone would lead to the same cursor. */
@@ -49,7 +52,7 @@ public record ScanCursor(boolean bySlots, int node, long position, boolean isRou
         return new ScanCursor((number & BY_SLOTS) != 0, node, position, (number & ROUNDED) != 0);
     }
 
-    /** Whether a client's cursor is that of the keys under placement rules. No Torc cluster has 2,048 shards. */
+    /** Whether a client's cursor is that of a database with placement rules. No Torc cluster has 2,048 shards. */
     public static boolean isOfRules(long number, int shards) {
         return shards <= 1 << RULES_BIT && number >>> 52 == 0 && (number & 1 << RULES_BIT) != 0;
     }

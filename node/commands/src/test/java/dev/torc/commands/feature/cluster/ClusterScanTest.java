@@ -9,12 +9,15 @@ import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.peers.Large;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two servers have the same keys. A client follows the cursor and MOVED. */
 @Large
@@ -118,6 +122,46 @@ class ClusterScanTest {
         });
 
         assertThat(keys).containsAll(all).hasSizeGreaterThan(all.size());
+    }
+
+    private void rule(String text) {
+        servers.forEach(server -> server.keyspace().homes(Homes.of(WholeDatabases.NONE, text)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0,500,pkey1;0,1500,pkey2", "0,1500,p", "0,500,ka"})
+    void repliesEachKeyOnceUnderPlacementRules(String rules) {
+        rule(rules);
+        assertThat(iterate(" COUNT 100", _ -> {}).stream().filter(key -> key.startsWith("key")))
+                .doesNotHaveDuplicates();
+        assertThat(Set.copyOf(iterate("", _ -> {}))).isEqualTo(all);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0,500,pkey1|''",
+                "''|0,500,pkey1",
+                "0,500,pkey1;0,1500,pkey2|0,1500,pkey2",
+                "0,1500,pkey1,pkey2|0,1500,pkey2",
+                "0,1500,p|''",
+                "0,500,pkey1|0,500,p"
+            })
+    void missesNoKeyWheneverPlacementRulesChange(String before, String after) {
+        rule(before);
+        List<String> cursors = new ArrayList<>();
+        iterate(" COUNT 500", cursors::add);
+        for (int changeAt = 1; changeAt < cursors.size(); changeAt++) {
+            rule(before);
+            AtomicInteger callsLeft = new AtomicInteger(changeAt);
+            List<String> keys = iterate(" COUNT 500", _ -> {
+                if (callsLeft.getAndDecrement() == 0) {
+                    rule(after);
+                }
+            });
+            assertThat(Set.copyOf(keys)).as("changed before call %d", changeAt).isEqualTo(all);
+        }
     }
 
     @Test
