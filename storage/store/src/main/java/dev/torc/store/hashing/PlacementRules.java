@@ -1,12 +1,13 @@
 package dev.torc.store.hashing;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,8 +30,6 @@ public record PlacementRules(List<Group> groups) {
     public static final int NAME_MAX = 512;
     public static final int TEXT_MAX = 32 << 10;
     private static final int DATABASES_MAX = 1 << 15;
-    private static final Pattern RESERVED = Pattern.compile("[^\\w.-]");
-    private static final Pattern ESCAPED = Pattern.compile("%(\\p{XDigit}{2})");
 
     /** Key prefixes and exact key names, sorted and without duplicates. The empty prefix is the whole database. */
     public record Names(List<String> prefixes, List<String> keys) {
@@ -49,6 +48,11 @@ public record PlacementRules(List<Group> groups) {
 
         boolean hasPrefixOf(String name) {
             return prefixes.stream().anyMatch(name::startsWith);
+        }
+
+        boolean covers(Names other) {
+            return other.prefixes.stream().allMatch(this::hasPrefixOf)
+                    && other.keys.stream().allMatch(key -> hasPrefixOf(key) || keys.contains(key));
         }
 
         private boolean overlaps(Names other) {
@@ -86,23 +90,9 @@ public record PlacementRules(List<Group> groups) {
         @Override
         public String toString() {
             StringJoiner text = new StringJoiner(",").add(db + "," + slot);
-            names.prefixes.forEach(prefix -> text.add("p" + escape(prefix)));
-            names.keys.forEach(key -> text.add("k" + escape(key)));
+            names.prefixes.forEach(prefix -> text.add("p" + URLEncoder.encode(prefix, ISO_8859_1)));
+            names.keys.forEach(key -> text.add("k" + URLEncoder.encode(key, ISO_8859_1)));
             return text.toString();
-        }
-
-        private static String escape(String name) {
-            return RESERVED.matcher(name).replaceAll(found -> {
-                byte value = (byte) found.group().charAt(0);
-                return "%" + HexFormat.of().withUpperCase().toHexDigits(value);
-            });
-        }
-
-        private static String unescape(String text) {
-            return ESCAPED.matcher(text).replaceAll(found -> {
-                char value = (char) HexFormat.fromHexDigits(found.group(1));
-                return Matcher.quoteReplacement(String.valueOf(value));
-            });
         }
 
         private static Group parse(String text) {
@@ -117,7 +107,7 @@ public record PlacementRules(List<Group> groups) {
         private static List<String> decode(Collection<String> fields, String kind) {
             return fields.stream()
                     .filter(field -> field.startsWith(kind))
-                    .map(field -> unescape(field.substring(1)))
+                    .map(field -> URLDecoder.decode(field.substring(1), ISO_8859_1))
                     .toList();
         }
     }

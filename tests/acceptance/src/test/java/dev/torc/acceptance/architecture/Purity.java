@@ -76,12 +76,13 @@ record Purity(String name, String reason, Set<String> members, DescribedPredicat
             "the network belongs to the server",
             Set.of(),
             resideInAnyPackage(
-                    "java.net..",
-                    "javax.net..",
-                    "java.nio.channels..",
-                    "io.netty..",
-                    "org.apache.zookeeper..",
-                    "org.apache.curator.."));
+                            "java.net..",
+                            "javax.net..",
+                            "java.nio.channels..",
+                            "io.netty..",
+                            "org.apache.zookeeper..",
+                            "org.apache.curator..")
+                    .and(DescribedPredicate.not(oneOf("java.net.URLEncoder", "java.net.URLDecoder"))));
 
     static final Purity NO_FILES = new Purity(
             "no files",
