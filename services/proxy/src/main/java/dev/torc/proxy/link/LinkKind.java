@@ -71,7 +71,7 @@ public final class LinkKind {
     private static List<byte[]> readsCapas(List<String> others) {
         List<byte[]> commands = new ArrayList<>();
         for (ProxyReads reads : ProxyReads.values()) {
-            List<String> words = new ArrayList<>(List.of("CLIENT", "CAPA"));
+            List<String> words = new ArrayList<>(List.of("CLIENT", "CAPA", ProxyConnections.FOLLOWS_RULES));
             words.addAll(others);
             if (reads == ProxyReads.WATCHED) {
                 words.add(ProxyReads.EXACT.capability());

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Build;
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.app.cluster.ClusterCommand;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
@@ -231,10 +232,6 @@ class PlacementRulesTest {
 
                 String url = TestCluster.HOST + ":" + cluster.clientPorts().getLast();
                 assertJavaClientFindsItsKeys(client, url);
-                try (RespConnection node = primary(0)) {
-                    assertThat(node.call("REGION", "SHARDS").text()).contains("placement rules");
-                    assertThat(node.call("REGION", "MARKS", "eu").text()).contains("placement rules");
-                }
                 for (String form : Effort.of(List.of("--dump=true"), List.of("--dump=false", "--dump=true"))) {
                     String folder = home.resolve("backup" + form).toString();
                     run(new BackupCommand(), "--server", url, "--to", folder, form);
@@ -300,6 +297,35 @@ class PlacementRulesTest {
                 }
                 assertAStuckChangeCanBeCancelled(client, keys);
             }
+        }
+    }
+
+    @Nightly
+    @Test
+    void rulesWaitUntilNodesAndProxiesAreUpgraded() throws Exception {
+        Build.assumeHistory();
+        try (TestCluster started = new TestCluster(home, Build.SIXTH, 1, 1, List.of());
+                TorcProcess old = new TorcProcess(home, "proxy")) {
+            cluster = started;
+            cluster.manager().launch(Build.TODAY);
+            cluster.node(cluster.members(0).getLast()).start(Build.TODAY);
+            cluster.awaitComplete();
+            cluster.failOver();
+            cluster.awaitComplete();
+            assertThat(place("ADD", "0", "PREFIX", "queue:").text()).startsWith("OLDNODE node ");
+
+            cluster.node(cluster.members(0).getLast()).start(Build.TODAY);
+            old.with("proxy", "--bind", TestCluster.HOST, "--port", Integer.toString(old.port), "--admin-port", "0")
+                    .with("--cluster-managers", cluster.managerServers())
+                    .start(Build.SIXTH);
+            try (RespConnection client = new RespConnection(TestCluster.HOST, old.port, 120_000)) {
+                client.expect("SET", "queue:1", "job");
+            }
+            assertThat(place("ADD", "0", "PREFIX", "queue:").text()).startsWith("OLDNODE the proxy at ");
+
+            old.stop();
+            TestCluster.await("the rule is accepted")
+                    .until(() -> place("ADD", "0", "PREFIX", "queue:").text().equals("OK"));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.protocol.reply.Errors;
@@ -11,6 +12,7 @@ import dev.torc.store.hashing.PlacementRules.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** TORC PLACEMENT: lists, adds and removes the cluster's placement rules. */
 final class PlacementCommand {
@@ -60,7 +62,22 @@ final class PlacementCommand {
             call.reply().ok(); // all of its keys are together already
             return;
         }
-        await(call, done -> cluster.place(adds, db, names, done));
+        await(call, done -> {
+            if (adds && oldProxy(call) instanceof Client proxy) {
+                done.accept("OLDNODE the proxy at " + proxy.connection().remoteAddress()
+                        + " runs an older version of Torc that cannot follow placement rules. Upgrade it first");
+            } else {
+                cluster.place(adds, db, names, done);
+            }
+        });
+    }
+
+    /** Such a proxy could not read the topology any more, and would not learn of failovers or new shards. */
+    private static @Nullable Client oldProxy(Call call) {
+        return call.server().clients().all().stream()
+                .filter(ProxyConnections::isOfOldProxy)
+                .findAny()
+                .orElse(null);
     }
 
     private static void await(Call call, Consumer<Consumer<String>> work) {

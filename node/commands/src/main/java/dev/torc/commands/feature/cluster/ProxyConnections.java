@@ -1,8 +1,10 @@
 package dev.torc.commands.feature.cluster;
 
+import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.state.StateKey;
+import java.util.stream.IntStream;
 
 /**
  * Tells a proxy in the greeting of each READONLY connection whether {@link LocalReads} are on, so that it need not
@@ -16,13 +18,21 @@ public final class ProxyConnections {
     /** The word for CLIENT CAPA on a connection that a proxy lends to one client at a time. */
     public static final String CAPABILITY = "proxy";
 
+    /** The word for CLIENT CAPA by which a proxy says that it follows placement rules. */
+    public static final String FOLLOWS_RULES = "placement-rules";
+
+    private static final StateKey<Client, Boolean> OLD = new StateKey<>();
     private static final StateKey<Client, Boolean> PROMISED = new StateKey<>(_ -> false);
 
     private ProxyConnections() {}
 
     /** Notes that a connection is a proxy's, and returns the reply to its CLIENT CAPA. */
-    public static String greet(ServerState server, Client client) {
-        boolean promises = client.readOnly() && LocalReads.of(server).isOn();
+    public static String greet(Call call) {
+        Client client = call.client();
+        if (IntStream.range(2, call.count()).noneMatch(i -> call.is(i, FOLLOWS_RULES))) {
+            client.states().set(OLD, true);
+        }
+        boolean promises = client.readOnly() && LocalReads.of(call.server()).isOn();
         client.states().set(PROMISED, promises);
         return promises ? LOCAL_READS : "OK";
     }
@@ -35,6 +45,11 @@ public final class ProxyConnections {
     /** Whether a connection's requests come from clients that take the cluster for one server. */
     public static boolean hidesShards(Client client) {
         return includes(client) || client.isLentByProxy();
+    }
+
+    /** Whether a connection is from a proxy of 1.2.0, which knows no placement rules. */
+    static boolean isOfOldProxy(Client client) {
+        return client.states().find(OLD) != null;
     }
 
     static boolean needsLease(Client client) {

@@ -74,7 +74,7 @@ record ServerCall(Call call) implements ConnectionCall {
 
     @Override
     public String greetProxy() {
-        return ProxyConnections.greet(call.server(), call.client());
+        return ProxyConnections.greet(call);
     }
 
     @Override
