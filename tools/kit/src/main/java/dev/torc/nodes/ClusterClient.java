@@ -172,8 +172,8 @@ public final class ClusterClient implements AutoCloseable {
 
     /**
      * Lists the keys of the selected database at all primaries. Slots that get another primary meanwhile are listed
-     * again there, and all are if placement rules change. So each key that exists all the time comes at least once. The scan waits for a slot that Redis is
-     * moving key by key.
+     * again there, and all are if placement rules change. So each key that exists all the time comes at least once. The
+     * scan waits for a slot that Redis is moving key by key.
      *
      * @param pattern as for MATCH; null for all keys
      * @param count keys that one SCAN looks at

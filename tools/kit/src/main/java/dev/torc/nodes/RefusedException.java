@@ -39,9 +39,9 @@ public final class RefusedException extends IOException {
         return kind().isTemporary();
     }
 
-    /** Whether the node has not run the command, because another node has its slot. */
+    /** Whether the node has not run the command, because another node has its slot, or its key under a rule. */
     public boolean isMoved() {
-        return error.startsWith("MOVED ");
+        return kind() == ErrorKind.REDIRECT;
     }
 
     /** Whether the node wants a password, or another one. */

@@ -204,6 +204,11 @@ public final class SlotMap {
         return isCluster;
     }
 
+    /** Whether each key has the same primary in both maps, as far as that is certain. */
+    public boolean placesKeysLike(SlotMap other) {
+        return hasSamePrimaries(other) && (replicas.size() == 1 || homes.equals(other.homes));
+    }
+
     /** Whether each slot has the same primary in both maps. */
     public boolean hasSamePrimaries(SlotMap other) {
         for (int slot = 0, end = 0, otherEnd = 0; slot < Slots.COUNT; slot = Math.min(end, otherEnd)) {

@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run from its first connection to its last reply. Opens the connections, loads the keys if wanted, warms up, and
@@ -31,6 +32,7 @@ final class LoadRun implements AutoCloseable {
     private final List<List<LoadClient>> clients = new ArrayList<>();
 
     private final List<Selector> selectors = new ArrayList<>();
+    private @Nullable ClusterSlots slots;
     private volatile List<LoadLoop> running = List.of();
     private volatile boolean stopping;
 
@@ -73,7 +75,7 @@ final class LoadRun implements AutoCloseable {
     }
 
     private void connect() throws IOException {
-        ClusterSlots slots = plan.cluster() ? ClusterSlots.ask(plan.endpoint()) : null;
+        slots = plan.cluster() ? ClusterSlots.ask(plan.endpoint()) : null;
         List<Endpoint> servers = slots == null ? List.of(plan.endpoint()) : slots.primaries();
         int inFlight = plan.filling() == null ? plan.pipeline() : plan.fillingPipeline();
         int requestBytes = Math.max(
@@ -114,7 +116,7 @@ final class LoadRun implements AutoCloseable {
             KeyChooser keys = distribution.chooser(plan.keys().keys(), random, thread, plan.threads());
             LoadLoop.Task task = new LoadLoop.Task(
                     mix,
-                    plan.cluster() ? new Routes(plan.keys(), keys) : keys,
+                    slots == null ? keys : new Routes(plan.keys(), keys, slots),
                     random,
                     pipeline,
                     share(limits.requests(), thread),

@@ -229,7 +229,7 @@ public final class Commands {
             return cluster().retry(PATIENCE, Commands::hasNotRun, map -> {
                 List<RespValue> replies = step.run(map.primaryOf(database, key));
                 for (RespValue reply : replies) {
-                    if (reply.isError() && reply.text().startsWith("MOVED ")) {
+                    if (reply.isError() && ErrorKind.of(reply.text()) == ErrorKind.REDIRECT) {
                         throw new RefusedException("the slot", reply.text());
                     }
                 }

@@ -169,7 +169,7 @@ final class Shard implements AutoCloseable {
 
     private RespValue answer(byte[][] command) throws IOException {
         RespValue reply = client().receive();
-        if (reply.isError() && reply.text().matches("(CHANGED|MOVED) .*")) {
+        if (reply.isError() && reply.text().matches("(CHANGED|MOVED|ASK) .*")) {
             throw new ChangedException(this + " has other data or slots now");
         } else if (reply.isError()) {
             throw new RefusedException(new String(command[0], UTF_8) + " at " + this, reply.text());

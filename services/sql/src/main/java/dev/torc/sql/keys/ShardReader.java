@@ -87,9 +87,9 @@ public final class ShardReader implements KeySource {
             return batch.next();
         }
 
-        /** A scan may miss the keys of a slot that has moved, or see them twice. */
+        /** A scan may miss keys that have moved, or see them twice. */
         private void requireSameOwners() throws IOException {
-            if (selection.names() == null && !owners.hasSamePrimaries(shards.owners())) {
+            if (selection.names() == null && !owners.placesKeysLike(shards.owners())) {
                 throw new IOException("slots changed their primary while they were read: run the query again");
             }
         }

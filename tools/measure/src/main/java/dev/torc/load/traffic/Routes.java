@@ -1,6 +1,6 @@
 package dev.torc.load.traffic;
 
-import dev.torc.store.hashing.Slots;
+import dev.torc.load.wire.ClusterSlots;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -8,13 +8,15 @@ import java.nio.charset.StandardCharsets;
 /** Chooses the first key of a request in advance, so that its slot is known. Only one thread may use an object. */
 public final class Routes implements KeyChooser {
     private final KeyChooser keys;
+    private final ClusterSlots slots;
     private final int digits;
     private final int digitsAt;
     private final ByteBuffer key;
     private final long address;
     private long first = -1;
 
-    public Routes(KeySpace space, KeyChooser keys) {
+    public Routes(KeySpace space, KeyChooser keys, ClusterSlots slots) {
+        this.slots = slots;
         this.keys = keys;
         digits = space.digits();
         digitsAt = space.before().length();
@@ -24,14 +26,14 @@ public final class Routes implements KeyChooser {
         address = MemorySegment.ofBuffer(key.clear()).address();
     }
 
-    /** Returns the slot of the key that {@link #next} will return. */
+    /** Returns the home slot of the key that {@link #next} will return. */
     public int nextSlot() {
         if (first < 0) {
             first = keys.next();
         }
         key.position(digitsAt);
         KeySpace.putDigits(key, first, digits);
-        return Slots.of(address, key.capacity());
+        return slots.homeOf(address, key.capacity());
     }
 
     /** Returns the key that {@link #nextSlot} has chosen. */

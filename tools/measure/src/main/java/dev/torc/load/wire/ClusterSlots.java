@@ -4,11 +4,13 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.Redirect;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Routes the requests of a load run: a {@link SlotMap} as an array of numbered primaries, which redirects update in
@@ -22,7 +24,12 @@ public final class ClusterSlots {
 
     private final short[] bySlot = new short[Slots.COUNT];
 
+    private final Homes homes;
+    private final int database;
+
     private ClusterSlots(Endpoint asked, SlotMap map) {
+        this.homes = map.homes();
+        this.database = Objects.requireNonNullElse(asked.database(), 0);
         for (Node primary : map.primaries()) {
             short number = (short) primaries.size();
             primaries.add(asked.at(primary.host(), primary.port()));
@@ -47,6 +54,11 @@ public final class ClusterSlots {
     /** Returns all nodes that are or have been primaries, in the order of their numbers. */
     public synchronized List<Endpoint> primaries() {
         return List.copyOf(primaries);
+    }
+
+    /** Returns the slot that decides a key's primary, by the placement rules at the start of the run. */
+    public int homeOf(long key, int length) {
+        return homes.of(database, Slots.of(key, length), key, length);
     }
 
     /** Returns the number of a slot's primary. */
