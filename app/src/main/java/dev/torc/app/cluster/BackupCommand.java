@@ -29,7 +29,7 @@ final class BackupCommand extends ClusterCommand.Looking {
     @Parameters(paramLabel = "DIR", description = "a new or empty directory")
     private Path directory = Path.of("");
 
-    @Option(names = "--dump", description = "write dump.rdb files, which Redis and earlier releases load; no users")
+    @Option(names = "--dump", description = "write dump.rdb files, which Redis can load; no users")
     private boolean dumps;
 
     @Override

@@ -222,7 +222,8 @@ final class AntiEntropyRepair extends Worker implements Receiver.Mending {
         }
         nodes.call(
                 requests,
-                (index, reply) -> sums[index % count] += HexFormat.fromHexDigitsToLong(reply.orThrow().item(0).text()));
+                (index, reply) -> sums[index % count] +=
+                        HexFormat.fromHexDigitsToLong(reply.orThrow().item(0).text()));
         return Arrays.stream(sums).mapToObj(HexFormat.of()::toHexDigits).toList();
     }
 

@@ -283,7 +283,9 @@ final class ShardChanges {
         in.hasLostTags = hasLostTags;
     }
 
-    /** Has the shards that may have this one's keys by now wait for a region's replicated keys. Receivers ask for them. */
+    /**
+     * Has the shards that may have this one's keys by now wait for a region's replicated keys. Receivers ask for them.
+     */
     private void awaitKeys(String region) throws IOException {
         SlotMap map = nodes.slots();
         SlotSet left = progress.slots();

@@ -60,7 +60,8 @@ final class SlotWalks {
         while (!left.isEmpty()) {
             List<Rest> asked = List.copyOf(left);
             left.clear();
-            List<ClusterClient.Request> requests = asked.stream().map(command::request).toList();
+            List<ClusterClient.Request> requests =
+                    asked.stream().map(command::request).toList();
             nodes.call(requests, (index, reply) -> {
                 if (reply.isError()) {
                     throw new IOException(reply.text());
@@ -69,9 +70,12 @@ final class SlotWalks {
                 left.add(
                         reply.type() == RespType.INTEGER // the reply for a single slot
                                 ? new Rest(
-                                        before.share, reply.integer() == 0 ? SlotSet.NONE : before.slots, reply.integer())
+                                        before.share,
+                                        reply.integer() == 0 ? SlotSet.NONE : before.slots,
+                                        reply.integer())
                                 : new Rest(
-                                        before.share, parse(reply.item(0).text()),
+                                        before.share,
+                                        parse(reply.item(0).text()),
                                         reply.item(1).integer()));
             });
             left.removeIf(rest -> rest.slots.isEmpty());

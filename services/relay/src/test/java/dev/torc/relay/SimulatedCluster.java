@@ -207,7 +207,8 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
             return;
         }
         SlotSet slots = SlotSet.of(moving);
-        SimulatedMove move = new SimulatedMove(primaries.get(from), primaries.get(1 - from), slots, homes.select(slots), false);
+        SimulatedMove move =
+                new SimulatedMove(primaries.get(from), primaries.get(1 - from), slots, homes.select(slots), false);
         move.copy();
         owners = next;
         commit(move);
@@ -226,8 +227,8 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         int home = owners[group.slot()];
         int from = adds ? 1 - home : home;
         Homes step = Homes.of(WholeDatabases.NONE, rules + "/" + next + "/" + group.slot() + "/" + slotsOf(1 - home));
-        SimulatedMove move =
-                new SimulatedMove(primaries.get(from), primaries.get(1 - from), slotsOf(from), step.selectSwitched(), true);
+        SimulatedMove move = new SimulatedMove(
+                primaries.get(from), primaries.get(1 - from), slotsOf(from), step.selectSwitched(), true);
         move.copy();
         homes = Homes.of(WholeDatabases.NONE, next.toString());
         servers().forEach(server -> server.keyspace.homes(homes));

@@ -25,7 +25,8 @@ import java.util.Set;
  *
  * @param slots those that move, or all of the source if placement rules change
  */
-record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slots, KeySelection keys, boolean isOfRules) {
+record SimulatedMove(
+        SimulatedServer source, SimulatedServer target, SlotSet slots, KeySelection keys, boolean isOfRules) {
     /** Copies the keys, their marks and the unfinished patterns. The topology changes afterwards. */
     void copy() {
         SparedNotes patterns = new SparedNotes();
@@ -42,7 +43,8 @@ record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slo
         target.keyspace.lockAll();
         try {
             if (isOfRules) {
-                SourceMarks.of(target.commands.server()).lowerTo(MarkNotes.read(marks).of(slots));
+                SourceMarks.of(target.commands.server())
+                        .lowerTo(MarkNotes.read(marks).of(slots));
                 return;
             }
             SourceMarks.of(target.commands.server())
@@ -78,12 +80,7 @@ record SimulatedMove(SimulatedServer source, SimulatedServer target, SlotSet slo
             long done = SlotSet.firstHash(first) - 1;
             do {
                 done = new RangeWalk(keyspace)
-                        .slice(
-                                done + 1,
-                                SlotSet.lastHash(last),
-                                1 << 20,
-                                1 << 20,
-                                collector.within(keys));
+                        .slice(done + 1, SlotSet.lastHash(last), 1 << 20, 1 << 20, collector.within(keys));
             } while (done != SlotSet.lastHash(last));
         });
         keyspace.unlockAll();

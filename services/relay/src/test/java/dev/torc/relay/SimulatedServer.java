@@ -195,7 +195,10 @@ final class SimulatedServer implements AutoCloseable {
         keyspace.lockAll();
         keyspace.clear();
         keyspace.unlockAll();
-        saved.copy(KeySelection.ALL, keyspace, change -> ChangeReplay.apply(keyspace, change, new Key(), commands.nowMs()));
+        saved.copy(
+                KeySelection.ALL,
+                keyspace,
+                change -> ChangeReplay.apply(keyspace, change, new Key(), commands.nowMs()));
     }
 
     /** Gives the changes of a copy of some keys to a consumer, by the real feed. */

@@ -15,6 +15,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class HomesTest {
+    @Test
+    void theStampsOfRegionsStayWithTheirKey() {
+        assertThat(Homes.of(WholeDatabases.NONE, "0,7,pqueue").ofLatin1(Keyspace.HIDDEN, "queue:1"))
+                .isEqualTo(7);
+    }
+
     private static Names prefixes(String... prefixes) {
         return new Names(List.of(prefixes), List.of());
     }

@@ -5,6 +5,7 @@ import dev.torc.nodes.FeedReader;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
@@ -28,8 +29,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
-/** Saves each shard into a file of one folder, several at a time. Each file has its shard's data of one moment. */
+/**
+ * Saves each shard into a file of one folder, several at a time. Each file has its shard's data of one moment. If
+ * transactions span shards, that moment is the same for all.
+ */
 public final class Backup {
     private static final int PIECE = 64 << 10;
 
@@ -75,8 +80,8 @@ public final class Backup {
         boolean done = false;
         try {
             List<Source> first = sources.now();
-            List<Manifest.Entry> files = Work.together(
-                    first, this::save, () -> progress.showIfDue(() -> "saving  " + Quantity.written(saved.get())));
+            List<Manifest.Entry> files =
+                    saveAll(first, () -> progress.showIfDue(() -> "saving  " + Quantity.written(saved.get())));
             if (!slots(sources.now()).equals(slots(first))) {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }
@@ -112,7 +117,48 @@ public final class Backup {
         return sources.stream().map(Source::slots).toList();
     }
 
-    private Manifest.Entry save(Source source) throws IOException {
+    /** Only a cluster that uses transactions across shards pays for a {@link Barrier}. */
+    private List<Manifest.Entry> saveAll(List<Source> sources, Runnable look) throws IOException {
+        List<Source> shards =
+                sources.stream().filter(each -> !each.slots().isEmpty()).toList();
+        if (wantsDumps || !hasTransactions(shards)) {
+            List<Manifest.Entry> files = Work.together(sources, source -> save(source, null), look);
+            if (!hasTransactions(shards)) {
+                return files;
+            }
+            if (wantsDumps) {
+                mayHavePartOfTransaction("a dump cannot wait for other shards");
+                return files;
+            }
+            keys.set(0); // the first transactions have run meanwhile
+            saved.set(0);
+        }
+        Barrier barrier = new Barrier(access, shards, this::mayHavePartOfTransaction);
+        return Work.together(
+                sources, sources.size(), source -> save(source, shards.contains(source) ? barrier : null), look);
+    }
+
+    private boolean hasTransactions(List<Source> shards) throws IOException {
+        for (Source shard : shards.size() > 1 ? shards : List.<Source>of()) {
+            try (NodeClient client = access.connect(shard.node())) {
+                if (client.info("cluster").number("cluster_prepared_transactions_total") > 0) {
+                    return true;
+                }
+            } catch (RefusedException e) {
+                if (e.isForTheMoment()) {
+                    throw e;
+                }
+                mayHavePartOfTransaction(e.error());
+            }
+        }
+        return false;
+    }
+
+    private void mayHavePartOfTransaction(String why) {
+        omissions.add("The backup may have only part of a transaction across shards: " + why);
+    }
+
+    private Manifest.Entry save(Source source, @Nullable Barrier barrier) throws IOException {
         try (NodeClient client = access.connect(source.node())) {
             SavedSettings settings = SavedSettings.of(client, omissions::add);
             noteHomes(client);
@@ -125,7 +171,7 @@ public final class Backup {
                     return save(
                             source,
                             Manifest.ENTRIES,
-                            out -> Recording.write(feed, settings, out, keys::incrementAndGet));
+                            out -> Recording.write(feed, settings, barrier, out, keys::incrementAndGet));
                 } catch (NoFeedException e) {
                     // A server without a feed has dumps.
                 }
@@ -134,6 +180,10 @@ public final class Backup {
             if (!settings.values().isEmpty()) {
                 omissions.add("Not saved: cluster-wide settings, which a dump cannot hold: "
                         + String.join(", ", settings.values().keySet()));
+            }
+            if (barrier != null) {
+                mayHavePartOfTransaction(client.address() + " refuses TORC FEED");
+                barrier.copied();
             }
             long length = client.snapshot();
             return save(source, Manifest.DUMP, out -> copyDump(client, length, out));

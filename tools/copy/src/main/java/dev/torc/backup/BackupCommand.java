@@ -52,7 +52,7 @@ public final class BackupCommand extends TerminalCommand {
             description = "keep running, and back up at this interval, such as 6h")
     private @Nullable Duration every;
 
-    @Option(names = "--dump", description = "write dump.rdb files, which Redis and earlier releases load; no users")
+    @Option(names = "--dump", description = "write dump.rdb files, which Redis can load; no users")
     private boolean dumps;
 
     @Mixin

@@ -18,12 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 
 /**
  * The list of a backup's files. It is written last, so a folder without one holds no complete backup.
  *
  * <pre>
- * torc-backup 2
+ * torc-backup 3
  * cluster torc
  * taken 2026-12-17T11:09:00Z
  * file shard-1.entries 123456 SHA-256 0-5460,9000
@@ -41,11 +42,8 @@ record Manifest(String cluster, Instant taken, List<Entry> files, Homes homes) {
 
     private static final String FIRST = "torc-backup 3";
 
-    /** Version 2 has no placement rules. A backup without any keeps this version, so that 1.2.0 can restore it. */
-    private static final String FIRST_WITHOUT_RULES = "torc-backup 2";
-
-    /** Version 1 has dumps alone. Such a backup keeps this version, so that releases can restore it. */
-    private static final String FIRST_OF_DUMPS = "torc-backup 1";
+    /** Version 1 has only dumps, and version 2 has no placement rules. */
+    private static final Pattern READABLE = Pattern.compile("torc-backup [1-3]");
 
     private static final String WHOLE = WholeDatabases.FIELD + " ";
 
@@ -100,9 +98,7 @@ record Manifest(String cluster, Instant taken, List<Entry> files, Homes homes) {
     }
 
     void write(ObjectStore folder) throws IOException {
-        String newest = homes.text().isEmpty() ? FIRST_WITHOUT_RULES : FIRST;
-        String first = files.stream().allMatch(Entry::isDump) && homes.equals(Homes.NONE) ? FIRST_OF_DUMPS : newest;
-        StringBuilder text = new StringBuilder(first + "\ncluster " + cluster + "\ntaken " + taken + "\n");
+        StringBuilder text = new StringBuilder(FIRST + "\ncluster " + cluster + "\ntaken " + taken + "\n");
         if (homes.pinned().count() > 0) {
             text.append(WHOLE + homes.pinned().count() + "\n");
         }
@@ -126,9 +122,8 @@ record Manifest(String cluster, Instant taken, List<Entry> files, Homes homes) {
             throw new IOException(folder.location() + " has no complete backup: there is no " + NAME, e);
         }
         String name = folder.location() + ", " + NAME;
-        if (lines.size() < 3
-                || !List.of(FIRST, FIRST_WITHOUT_RULES, FIRST_OF_DUMPS).contains(lines.getFirst())) {
-            throw new IOException(name + " (expected: a first line '" + FIRST_OF_DUMPS + "' to '" + FIRST + "')");
+        if (lines.size() < 3 || !READABLE.matcher(lines.getFirst()).matches()) {
+            throw new IOException(name + " (expected: a first line '" + FIRST + "', or an earlier version)");
         }
         List<Entry> entries = new ArrayList<>();
         try {

@@ -11,10 +11,12 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a feed into a file of entries, up to the end of its copy.
+ * Writes a feed into a file of entries, up to the end of its copy, or else up to a {@link Barrier}.
  *
  * <p>The stamps of regions are left out. With its old stamps a restored value would lose against the very write that
  * the restore is to undo, and the regions would differ until they compare their keys.
@@ -22,19 +24,23 @@ import java.util.Map;
 final class Recording implements FeedListener {
     private final EntryFileWriter file;
     private final Runnable countKey;
-    private boolean isCopied;
+    private final @Nullable Barrier barrier;
+    private boolean hasEnded;
 
-    private Recording(EntryFileWriter file, Runnable countKey) {
+    private Recording(EntryFileWriter file, @Nullable Barrier barrier, Runnable countKey) {
+        this.barrier = barrier;
         this.file = file;
         this.countKey = countKey;
     }
 
     /** @param countKey called for each key of the copy */
-    static void write(FeedReader feed, SavedSettings settings, OutputStream out, Runnable countKey) throws IOException {
+    static void write(
+            FeedReader feed, SavedSettings settings, @Nullable Barrier barrier, OutputStream out, Runnable countKey)
+            throws IOException {
         try (PageHeap pages = new PageHeap(PageHeap.RANGE);
                 EntryFileWriter file = new EntryFileWriter(pages, SnapshotSink.of(out), Map.of(), true)) {
-            Recording recording = new Recording(file, countKey);
-            while (!recording.isCopied) {
+            Recording recording = new Recording(file, barrier, countKey);
+            while (!recording.hasEnded) {
                 feed.next(recording);
             }
             for (Notes.Note note : settings.notes()) {
@@ -57,19 +63,28 @@ final class Recording implements FeedListener {
     /** Leaves out the stamps of regions. A restore is a new write, and gets new ones. */
     @Override
     public void change(Change change) throws IOException {
-        if (change.db() != Keyspace.HIDDEN) {
+        if (barrier != null && !hasEnded && change.effect() == Change.Effect.NOTE) {
+            hasEnded = barrier.isAt(new String(change.valueToArray(), StandardCharsets.ISO_8859_1));
+        }
+        if (!hasEnded && change.db() != Keyspace.HIDDEN) {
             file.add(change);
         }
     }
 
     @Override
-    public void copied() {
-        isCopied = true;
+    public void copied() throws IOException {
+        if (barrier == null) {
+            hasEnded = true;
+        } else {
+            barrier.copied();
+        }
     }
 
     @Override
     public void copyBegins() {}
 
     @Override
-    public void reached(String position, long bytesBehind) {}
+    public void reached(String position, long bytesBehind) {
+        hasEnded |= barrier != null && barrier.isRefused();
+    }
 }

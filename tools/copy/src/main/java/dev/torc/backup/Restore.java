@@ -19,7 +19,6 @@ import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.Change;
-import dev.torc.store.hashing.PlacementRules;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.marks.Marks;
@@ -95,31 +94,9 @@ public final class Restore {
         try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
             // First, because the eviction policy and compression decide whether the keys stay.
             ShardNotes.settings(notes).restore(client, options, remarks::add);
-            if (!options.leavesSettings && target.map().isCluster()) {
-                addPlacementRules(client, remarks);
-                target.forget();
-            }
         }
         return TargetMonitor.repeat(
                 TargetMonitor.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
-    }
-
-    /** Rules come before the keys, which then need not move. */
-    private void addPlacementRules(ClusterClient client, List<String> remarks) throws IOException {
-        for (PlacementRules.Group group : manifest.homes().rules().groups()) {
-            List<Object> words = new ArrayList<>(List.of("TORC", "PLACEMENT", "ADD", group.db()));
-            group.names().prefixes().forEach(prefix -> words.addAll(List.of("PREFIX", latin1(prefix))));
-            group.names().keys().forEach(key -> words.addAll(List.of("KEY", latin1(key))));
-            try {
-                client.atSlot(0, node -> node.ask(words.toArray()));
-            } catch (RefusedException e) {
-                remarks.add(VisibleText.of("Placement rule not restored: " + group + " (" + e.error() + ")"));
-            }
-        }
-    }
-
-    private static byte[] latin1(String name) {
-        return name.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Reads the files once more only if the target lacks a database, whose keys may all have ended. */
@@ -150,6 +127,9 @@ public final class Restore {
         try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
             TargetMonitor watch = new TargetMonitor(client);
             Definitions definitions = new Definitions(client, losses);
+            if (!options.leavesSettings) {
+                definitions.carryPlacement(manifest.homes().rules().groups());
+            }
             definitions.carryLibraries(ShardNotes.libraries(notes), true, false);
             Map<String, Marks> marks = new TreeMap<>(marks(notes));
             followedDatabases(client).forEach(source -> marks.putIfAbsent(source, Marks.NONE));
@@ -183,7 +163,8 @@ public final class Restore {
             watch.check(losses);
             losses.lines().forEach(line -> remarks.add(VisibleText.of(line)));
             Set<Loss> failures = losses.reasons();
-            failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES, Loss.SHIELD_RULES, Loss.INDEXES));
+            failures.removeAll(
+                    Set.of(Loss.USERS, Loss.ATTRIBUTES, Loss.SHIELD_RULES, Loss.PLACEMENT_RULES, Loss.INDEXES));
             if (options.acceptsEvictions) {
                 failures.remove(Loss.EVICTED);
             } else if (failures.contains(Loss.EVICTED)) {

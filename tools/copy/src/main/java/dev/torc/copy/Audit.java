@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * Carries a source's functions, rules, indexes and users to a target, and counts the losses that no write shows: such
@@ -26,6 +27,15 @@ import java.util.TreeMap;
  */
 public final class Audit implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final String OTHER_RULES =
+            "placement rules move keys of the source. Start again when the change is done";
+
+    /**
+     * Which primary of the source has which keys.
+     *
+     * @param rules the placement rules, or an empty text if one primary has all keys
+     */
+    private record Layout(List<BitSet> slots, String rules) {}
 
     private final ClusterClient from;
     private final ClusterClient to;
@@ -34,7 +44,8 @@ public final class Audit implements AutoCloseable {
     private final Losses losses;
 
     private final Definitions definitions;
-    private final List<BitSet> slots;
+    private final IntPredicate isCopied;
+    private final Layout layout;
     final TargetMonitor watch;
     private boolean hadDefinitions;
 
@@ -44,8 +55,10 @@ public final class Audit implements AutoCloseable {
      * @param replaces whether the source's library replaces one of the target with the same name
      * @param addsUsers whether to create the users that the target lacks, and to follow their changes. The target's own
      *     users never change
+     * @param isCopied selects the databases whose placement rules are carried
      */
-    public Audit(Cluster source, Cluster target, boolean replaces, boolean addsUsers, Losses losses)
+    public Audit(
+            Cluster source, Cluster target, IntPredicate isCopied, boolean replaces, boolean addsUsers, Losses losses)
             throws IOException {
         this.from = new ClusterClient(source, PATIENCE);
         this.to = new ClusterClient(target, PATIENCE);
@@ -53,22 +66,26 @@ public final class Audit implements AutoCloseable {
         this.addsUsers = addsUsers;
         this.losses = losses;
         this.definitions = new Definitions(to, losses);
-        this.slots = slots();
+        this.isCopied = isCopied;
+        this.layout = layout();
         this.watch = new TargetMonitor(to);
     }
 
-    /** Returns the slots of each primary of the source. */
-    private List<BitSet> slots() throws IOException {
+    private Layout layout() throws IOException {
         if (!from.atAll(from::leavingSlots).stream().allMatch(BitSet::isEmpty)) {
             throw new FatalException("slots of the source are moving. Start again when the migration is done");
         }
         SlotMap map = from.cluster().retry(PATIENCE, _ -> from.cluster().now());
-        return map.primaries().stream().map(map::slotsOf).toList();
+        if (map.homes().isChanging()) {
+            throw new FatalException(OTHER_RULES);
+        }
+        List<BitSet> slots = map.primaries().stream().map(map::slotsOf).toList();
+        return new Layout(slots, slots.size() > 1 ? map.homes().text() : "");
     }
 
-    /** Returns a text that stays the same until slots of the source move, or the target may have lost writes. */
+    /** Returns a text that stays the same until keys of the source move, or the target may have lost writes. */
     String sides() {
-        return slots.stream().map(SlotSet::of).toList() + " " + watch.processes;
+        return layout.slots.stream().map(SlotSet::of).toList() + layout.rules + " " + watch.processes;
     }
 
     /** Returns a text that stays the same until a primary of the source restarts or fails over. */
@@ -82,10 +99,17 @@ public final class Audit implements AutoCloseable {
      * @throws CopyAgainException if the target may have lost writes
      */
     public synchronized void run() throws IOException {
-        if (!slots().equals(slots)) {
+        Layout now = layout();
+        if (!now.slots.equals(layout.slots)) {
             throw new FatalException("slots of the source have moved. Start again when the migration is done");
         }
+        if (!now.rules.equals(layout.rules)) {
+            throw new FatalException(OTHER_RULES);
+        }
         watch.check(losses);
+        definitions.carryPlacement(from.cluster().map().homes().rules().groups().stream()
+                .filter(group -> isCopied.test(group.db()))
+                .toList());
         carry(
                 Loss.FUNCTIONS,
                 Definitions::libraries,

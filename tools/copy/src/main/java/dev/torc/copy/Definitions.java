@@ -4,9 +4,11 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ListedRule;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.SlotMap;
 import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.settings.ShieldRule;
+import dev.torc.store.hashing.PlacementRules.Group;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what a server has beside its keys to a target: libraries of functions, rules of the shield, search indexes,
- * and users. One thread uses it.
+ * Carries what a server has beside its keys to a target: libraries of functions, rules of the shield, placement rules,
+ * search indexes, and users. One thread uses it.
  *
  * <p>Users are carried only with {@code --users}, because a copy of data must not open the target to new passwords
  * unasked.
@@ -43,6 +45,9 @@ public final class Definitions {
 
     /** The lines of ACL LIST that were written to the target, by the users' names. */
     private final Map<String, String> created = new TreeMap<>();
+
+    /** The placement rules that the target has accepted, or does not need. */
+    private final Set<Group> placed = new HashSet<>();
 
     public Definitions(ClusterClient target, Losses losses) {
         this.target = target;
@@ -99,6 +104,49 @@ public final class Definitions {
             }
         }
         count(Loss.SHIELD_RULES, behind);
+    }
+
+    /**
+     * Adds the placement rules that the target's own do not imply, and counts those that stay behind. None is removed,
+     * because the target may need it too. Call this before keys are written, so that they need not move.
+     */
+    public void carryPlacement(List<Group> wanted) throws IOException {
+        Map<String, String> behind = new TreeMap<>();
+        placed.retainAll(wanted);
+        for (Group group : wanted) {
+            String error = placed.contains(group) ? "" : place(group);
+            if (error.isEmpty()) {
+                placed.add(group);
+            } else {
+                behind.put(String.join(" ", words(group)), error);
+            }
+        }
+        count(Loss.PLACEMENT_RULES, behind);
+    }
+
+    /** Returns the error, or an empty text. What looks like a single Torc server may be a cluster's proxy. */
+    private String place(Group group) throws IOException {
+        SlotMap map = target.cluster().map();
+        try {
+            boolean isNeeded = map.isCluster()
+                    ? !map.homes().keepsTogether(group.db(), group.names())
+                    : target.atSlot(0, node -> node.info("server").isTorc());
+            if (isNeeded) {
+                Object[] command = latin1(Stream.concat(Stream.of("TORC", "PLACEMENT", "ADD"), words(group).stream()));
+                target.atSlot(0, node -> node.ask(command));
+                target.cluster().forget();
+            }
+            return "";
+        } catch (RefusedException e) {
+            return e.error().contains("need a cluster") ? "" : e.error();
+        }
+    }
+
+    private static List<String> words(Group group) {
+        List<String> words = new ArrayList<>(List.of(Integer.toString(group.db())));
+        group.names().prefixes().forEach(prefix -> words.addAll(List.of("PREFIX", prefix)));
+        group.names().keys().forEach(key -> words.addAll(List.of("KEY", key)));
+        return words;
     }
 
     private String shield(String subcommand, List<String> words) throws IOException {

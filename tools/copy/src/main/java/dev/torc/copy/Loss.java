@@ -15,6 +15,7 @@ public enum Loss {
     IDEMPOTENT_IDS("stream without its idempotent ids", "streams without their idempotent ids"),
     FUNCTIONS("library of functions", "libraries of functions"),
     SHIELD_RULES("rule of the shield", "rules of the shield"),
+    PLACEMENT_RULES("placement rule", "placement rules"),
     INDEXES("search index", "search indexes"),
     USERS("user", "users"),
     SCRIPTS(

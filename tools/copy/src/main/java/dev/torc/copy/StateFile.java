@@ -106,7 +106,8 @@ public final class StateFile {
         if (file != null) {
             Set<Loss> reasons = losses.reasons();
             // Each run counts these anew.
-            reasons.removeAll(Set.of(Loss.FUNCTIONS, Loss.SHIELD_RULES, Loss.INDEXES, Loss.USERS, Loss.SCRIPTS));
+            reasons.removeAll(Set.of(
+                    Loss.FUNCTIONS, Loss.SHIELD_RULES, Loss.PLACEMENT_RULES, Loss.INDEXES, Loss.USERS, Loss.SCRIPTS));
             reasons.addAll(earlier);
             Path draft = Path.of(file + ".part");
             Files.writeString(

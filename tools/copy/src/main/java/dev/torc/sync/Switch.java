@@ -6,6 +6,7 @@ import dev.torc.copy.FatalException;
 import dev.torc.copy.Loss;
 import dev.torc.copy.scan.Filter;
 import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.RespValue;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -133,10 +134,33 @@ final class Switch {
                     throw new IOException(client.address()
                             + " is a replica (expected: --from names the primary, whose writers are paused)");
                 }
-                client.call("CLIENT", "PAUSE", Long.toString(seconds * 1_000L), "WRITE");
+                byte[][] pause = NodeClient.words("CLIENT", "PAUSE", seconds * 1_000L, "WRITE");
+                client.ask((Object[]) pause);
                 paused.add(node);
+                pauseBetweenTransactions(client, pause);
             }
         }
+    }
+
+    /**
+     * A pause also holds a prepared part of a transaction across shards, which another shard may have committed. So the
+     * pause is repeated within a transaction that needs all keys, and therefore waits for such parts. Shards are paused
+     * in the order in which they are prepared, so no part waits for a paused shard.
+     */
+    private void pauseBetweenTransactions(NodeClient client, byte[][] pause) throws IOException {
+        while (hasPreparedParts(client) && secondsLeft() > 0) {
+            client.call("CLIENT", "UNPAUSE");
+            List<RespValue> replies = client.attemptAll(
+                    List.of(NodeClient.words("MULTI"), NodeClient.words("DBSIZE"), pause, NodeClient.words("EXEC")));
+            if (replies.getLast().isError()) {
+                Progress.pause(LOOK_MS);
+                client.ask((Object[]) pause);
+            }
+        }
+    }
+
+    private static boolean hasPreparedParts(NodeClient client) throws IOException {
+        return client.info("cluster").number("cluster_prepared_transactions") > 0;
     }
 
     private String verdict(Comparison comparison) throws IOException {
@@ -148,6 +172,14 @@ final class Switch {
                     Plural.grouped(comparison.keys(), "key"),
                     comparison.count() == 1 ? "differs" : "differ",
                     String.join("\n", comparison.lines(NAMED_MAX))));
+        }
+        for (Node node : paused) {
+            try (NodeClient client = job.from().access().connect(node)) {
+                if (hasPreparedParts(client)) {
+                    throw new IOException(
+                            client.address() + " is in the middle of a transaction across shards. Start again");
+                }
+            }
         }
         for (Node node : fences ? paused : List.<Node>of()) {
             raised.add(new WriteFence(job.from().access(), node));

@@ -112,7 +112,7 @@ public final class SyncCommand extends TerminalCommand {
             paramLabel = "REASON",
             split = ",",
             description = "let --switch and --once succeed although something was not copied: types, refused, evicted,"
-                    + " field-ttls, attributes, idempotent-ids, functions, commands")
+                    + " field-ttls, attributes, idempotent-ids, functions, placement-rules, commands")
     private Set<Loss> accepted = EnumSet.noneOf(Loss.class);
 
     @Option(
@@ -172,7 +172,8 @@ public final class SyncCommand extends TerminalCommand {
                         + URLEncoder.encode(keys.pattern(), StandardCharsets.UTF_8));
         Preflight found = Preflight.of(job.from(), job.to(), filter, intoData || positions.existed());
         if (dryRun && found.problem().isEmpty()) {
-            try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, new Losses())) {
+            try (Audit audit =
+                    new Audit(job.from(), job.to(), job.filter()::hasDatabase, true, addsUsers, new Losses())) {
                 found.lines().addAll(audit.foresee());
             }
         }
@@ -194,7 +195,8 @@ public final class SyncCommand extends TerminalCommand {
         Progress progress =
                 new Progress(job.from().map().primaries().size(), keys.pattern().isEmpty() ? found.sourceKeys() : 0);
         ProgressLine line = terminal.progress();
-        try (Audit audit = new Audit(job.from(), job.to(), true, addsUsers, progress.losses());
+        try (Audit audit =
+                        new Audit(job.from(), job.to(), job.filter()::hasDatabase, true, addsUsers, progress.losses());
                 AdminServer _ = metricsPort == 0 ? null : SyncMetrics.serve(metricsPort, progress);
                 Interruption _ = new Interruption(progress::stop)) {
             // Only --once needs a new copy to learn what is still missing. The switch compares all keys.

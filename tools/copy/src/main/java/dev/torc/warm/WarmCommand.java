@@ -132,7 +132,7 @@ public final class WarmCommand extends TerminalCommand {
                 TargetCompression.follow(source, target, terminal::println);
                 Losses losses = new Losses();
                 try (Copier copier = new Copier(target, replaces, losses);
-                        Audit audit = new Audit(source, target, replaces, addsUsers, losses)) {
+                        Audit audit = new Audit(source, target, filter::hasDatabase, replaces, addsUsers, losses)) {
                     new Pass(copier, losses, file, rate).run(source, filter, databases, audit, progress);
                 }
                 if (losses.count(Loss.EVICTED) > 0 && !acceptsEvictions) {

@@ -185,14 +185,14 @@ class BackupContentsTest {
     }
 
     @Test
-    void redisIsSavedAsADumpThatReleasesRestore() throws IOException {
+    void redisIsSavedAsADump() throws IOException {
         try (RedisServer redis = RedisServer.start(
                 Files.createDirectory(directory.resolve("redis")), "--repl-diskless-sync-delay", "0")) {
             source = ACCESS.node("127.0.0.1", redis.port());
             run(source, "RPUSH list a b");
             assertThat(backUp().out()).contains(": 1 key,", "Not saved: users");
         }
-        assertThat(manifest()).startsWith("torc-backup 1\n").contains("file shard-1.rdb ");
+        assertThat(manifest()).startsWith("torc-backup 3\n").contains("file shard-1.rdb ");
         assertThat(restore().out()).startsWith("1 key written");
         assertThat(ask(target, "LLEN", "list")).isEqualTo("2");
     }

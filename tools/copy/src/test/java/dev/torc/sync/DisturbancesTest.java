@@ -123,7 +123,7 @@ class DisturbancesTest {
         Job job = lab.job(cluster(lab.start("redis7"), lab.start("redis7")), lab.port("redis7"), true);
         Progress progress = new Progress(2, 0);
         Path state = directory.resolve("state");
-        try (Audit audit = new Audit(job.from(), job.to(), true, false, progress.losses())) {
+        try (Audit audit = new Audit(job.from(), job.to(), _ -> true, true, false, progress.losses())) {
             SyncRun run = new SyncRun(job, SyncRun.state(state, "job"), List.of(), progress, audit);
             assertThatThrownBy(() -> run.run(() -> {}, () -> {
                         soon().until(() -> Files.readAllLines(state).size() == 3);

@@ -199,7 +199,8 @@ class LossesTest {
         source.command("FUNCTION", "LOAD", library("old", 1));
         target.command("ACL", "SETUSER", "default", "-function|delete");
         Losses losses = new Losses();
-        try (Audit audit = new Audit(SyncLab.side(source.port()), SyncLab.side(target.port()), true, false, losses)) {
+        try (Audit audit =
+                new Audit(SyncLab.side(source.port()), SyncLab.side(target.port()), _ -> true, true, false, losses)) {
             audit.run();
             source.command("FUNCTION", "FLUSH");
             audit.run();
@@ -223,7 +224,8 @@ class LossesTest {
         RedisServer source = lab.start("redis7");
         int target = lab.port("torc");
         source.command("FUNCTION", "LOAD", library("kept", 1));
-        try (Audit audit = new Audit(SyncLab.side(source.port()), SyncLab.side(target), true, false, new Losses())) {
+        try (Audit audit =
+                new Audit(SyncLab.side(source.port()), SyncLab.side(target), _ -> true, true, false, new Losses())) {
             audit.run();
             lab.restart(source);
             audit.run();
@@ -372,7 +374,7 @@ class LossesTest {
         Losses losses = new Losses();
         for (int port : new int[] {target, lab.port("redis7")}) {
             assertThat(losses.lines()).isEmpty();
-            try (Audit audit = new Audit(SyncLab.side(source), SyncLab.side(port), true, false, losses)) {
+            try (Audit audit = new Audit(SyncLab.side(source), SyncLab.side(port), _ -> true, true, false, losses)) {
                 audit.run();
             }
         }

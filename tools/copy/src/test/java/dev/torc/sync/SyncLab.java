@@ -153,7 +153,7 @@ final class SyncLab implements AutoCloseable {
 
     void follow(Job job) throws IOException {
         Progress progress = new Progress(job.from().map().primaries().size(), 0);
-        Audit audit = new Audit(job.from(), job.to(), true, false, progress.losses());
+        Audit audit = new Audit(job.from(), job.to(), _ -> true, true, false, progress.losses());
         SyncRun run = new SyncRun(job, SyncRun.state(null, ""), List.of(), progress, audit);
         CompletableFuture<Void> end = new CompletableFuture<>();
         copies.put(progress, end);

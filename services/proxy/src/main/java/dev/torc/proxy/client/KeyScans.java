@@ -50,16 +50,18 @@ final class KeyScans {
         if (placement.isCluster() && (number == 0 || cursor.bySlots() || isOfRules) && count != MALFORMED) {
             int database = client.state().database;
             boolean isPinned = loop.proxy().whole().has(database);
-            request.merge = ScanPage.ofSlots(
-                    isPinned, placement.connected().size(), shards.size());
+            request.merge = ScanPage.ofSlots(isPinned, placement.connected().size(), shards.size());
             encoder.word("CLUSTERSCAN");
             if (isOfRules) {
                 int mark = ScanCursor.ruleMarkOf(number);
                 long position = ScanCursor.roundedForRules(number);
                 request.group = slotOfRules(placement.homes().slotsOfRules(database), mark, position);
-                encoder.word(ClusterCursor.ofRules(mark, request.group, position).text());
+                encoder.word(
+                        ClusterCursor.ofRules(mark, request.group, position).text());
             } else {
-                request.group = isPinned ? WholeDatabases.homeOf(database) : (int) KeyspaceWalks.slotOfCursor(cursor.position());
+                request.group = isPinned
+                        ? WholeDatabases.homeOf(database)
+                        : (int) KeyspaceWalks.slotOfCursor(cursor.position());
                 encoder.word(ClusterCursor.shortText(cursor.node(), request.group, cursor.position()));
             }
         } else {

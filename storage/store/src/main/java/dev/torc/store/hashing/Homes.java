@@ -189,6 +189,12 @@ public final class Homes {
         return database == null || database.next == null || database.next.homeOfAll() == slot ? slot : NO_SLOT;
     }
 
+    /** Whether one rule covers all keys with some names. */
+    public boolean keepsTogether(int db, PlacementRules.Names names) {
+        return isWhole(db)
+                || rules.of(db).stream().anyMatch(group -> group.names().covers(names));
+    }
+
     public boolean isWhole(int db) {
         return ofWhole(db) != NO_SLOT;
     }

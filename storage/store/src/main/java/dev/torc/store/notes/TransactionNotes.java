@@ -33,6 +33,9 @@ public final class TransactionNotes {
     /** First word of the notes. */
     public static final String WORD = "txn ";
 
+    /** Precedes the ID in the note that adds a part. */
+    public static final String PART = WORD + "part ";
+
     /** Maximum number of open transactions. */
     public static final int COUNT_MAX = 10_000;
 
@@ -47,12 +50,22 @@ public final class TransactionNotes {
     private final AtomicReferenceArray<@Nullable Part> bySlot = new AtomicReferenceArray<>(Slots.COUNT);
     private final List<String> pieces = new ArrayList<>();
     private long bytes;
+    private long partsEver;
     private volatile int parts;
     private volatile Runnable onEnd = () -> {};
 
     /** Whether any slot is reserved. One volatile read. */
     public boolean hasParts() {
         return parts > 0;
+    }
+
+    public int parts() {
+        return parts;
+    }
+
+    /** Returns how many parts this process has had, including those that it has loaded or replicated. */
+    public synchronized long partsEver() {
+        return partsEver;
     }
 
     /** Returns the part that reserves a hash slot, or null. */
@@ -106,8 +119,8 @@ public final class TransactionNotes {
                 for (int from = 0; from < commands.length(); from += PIECE) {
                     texts.add(DATA + commands.substring(from, Math.min(from + PIECE, commands.length())));
                 }
-                texts.add(WORD + "part " + head + part.deciderSlot() + " " + part.reserved() + " " + part.db() + " "
-                        + part.user());
+                texts.add(
+                        PART + head + part.deciderSlot() + " " + part.reserved() + " " + part.db() + " " + part.user());
                 yield texts;
             }
             case Decision decision ->
@@ -189,6 +202,7 @@ public final class TransactionNotes {
         if (open instanceof Part part) {
             part.reserved().stream().forEach(slot -> bySlot.set(slot, part));
             parts++;
+            partsEver++;
         }
     }
 

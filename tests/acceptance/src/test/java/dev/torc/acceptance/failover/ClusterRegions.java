@@ -146,7 +146,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
         Place place = new Place(region, key);
         int port = owners.getOrDefault(place, ports.get(turn++ % ports.size()));
         RespReply where = callAt(port, List.of(List.of("TYPE", key))).getFirst();
-        if (where.text().startsWith("MOVED ")) {
+        if (where.text().matches("(MOVED|ASK) .*")) {
             port = Integer.parseInt(where.text().substring(where.text().lastIndexOf(':') + 1));
         } else if (where.equals(UNKNOWN)) {
             owners.remove(place);

@@ -82,6 +82,34 @@ class RegionFaultsTest {
                 .allMatch(count -> count > 50);
     }
 
+    @Test
+    void regionsWorkWhileTheirPlacementRulesChange(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home)
+            throws Exception {
+        try (ClusterRegions started = new ClusterRegions(home)) {
+            regions = started;
+            regions.start();
+            rule = new OneRule(regions, random, 2);
+            calmDown();
+            // The prefixes match the keys' hash tags.
+            for (String change : List.of("eu ADD S", "us ADD TAGGED", "us ADD COUNTER", "eu REMOVE S", "eu ADD HASH")) {
+                String[] words = change.split(" ", -1);
+                TestCluster cluster = regions.cluster(words[0]);
+                rule.note(change);
+                try (RespConnection node = cluster.connect(anyPrimary(cluster))) {
+                    node.send("TORC PLACEMENT " + words[1] + " 0 PREFIX " + words[2] + "\r\n");
+                    stepsUntil(change, node::hasInput);
+                    assertThat(node.read().text()).isEqualTo("OK");
+                }
+                steps();
+                rule.matchAndFill(words[0]);
+                calmDown();
+            }
+            movingSlots();
+            calmDown();
+        }
+        assertThat(rule.checks().afterOthers()).isGreaterThan(50);
+    }
+
     private void steps() {
         for (int i = 0; i < STEPS; i++) {
             rule.step();

@@ -110,7 +110,9 @@ final class ClusterScan {
      * @param cursor null at the iteration's start
      */
     private @Nullable ClusterCursor next(@Nullable ClusterCursor cursor, ClusterView view, KeyPage page) {
-        hasTwoPasses = wholeHome == Homes.NO_SLOT && homes.hasRules(call.db()) && (view.shards().size() > 1 || onlySlot >= 0);
+        hasTwoPasses = wholeHome == Homes.NO_SLOT
+                && homes.hasRules(call.db())
+                && (view.shards().size() > 1 || onlySlot >= 0);
         if (!hasTwoPasses) {
             return goOn(cursor != null && cursor.isOfRules() ? null : cursor, view, page);
         }
@@ -130,9 +132,12 @@ final class ClusterScan {
         return hasChanged(view, cursor.slot(), page) ? cursor : next;
     }
 
-    private @Nullable ClusterCursor firstPass(@Nullable ClusterCursor cursor, RuledScan ruled, ClusterView view, KeyPage page) {
+    private @Nullable ClusterCursor firstPass(
+            @Nullable ClusterCursor cursor, RuledScan ruled, ClusterView view, KeyPage page) {
         ClusterCursor next = homes.isWhole(call.db()) ? null : goOn(cursor, view, page);
-        return next == null ? ruled.start() : ruled.inFirstPass(next.slot(), next.isOf(process()) ? next.position() : 0);
+        return next == null
+                ? ruled.start()
+                : ruled.inFirstPass(next.slot(), next.isOf(process()) ? next.position() : 0);
     }
 
     /** Discards a page if a slot may have left while it was walked, and its keys with it. */
@@ -191,7 +196,8 @@ final class ClusterScan {
         boolean isOwn = from.isOf(process) && slotAt(from.position()) == first;
         long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(wholeHome == Homes.NO_SLOT ? first : 0);
         LongPredicate isBeyond = at -> slotAt(at) > last;
-        position = hasTwoPasses ? RuledScan.fill(page, position, count, isBeyond) : page.fill(position, count, isBeyond);
+        position =
+                hasTwoPasses ? RuledScan.fill(page, position, count, isBeyond) : page.fill(position, count, isBeyond);
         return position == 0 ? null : new ClusterCursor(process, (int) slotAt(position), position);
     }
 

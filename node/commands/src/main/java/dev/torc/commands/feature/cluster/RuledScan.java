@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cursors of a CLUSTERSCAN in two passes, and its second pass. The first goes through the hash slots, and skips the
- * keys under placement rules. Those lie in all hash slots, so each shard that has some then walks its whole database.
- * A cursor names that shard by the index of its lowest home slot.
+ * keys under placement rules. Those lie in all hash slots, so each shard that has some then walks its whole database. A
+ * cursor names that shard by the index of its lowest home slot.
  *
  * <p>A key could fall between the passes if its rule changed. So a cursor has a digest of the rules, in the second pass
  * also of their owners, and within a slot or shard also of the process. If it differs, the whole scan starts again.
@@ -103,7 +103,9 @@ final class RuledScan {
             return ClusterCursor.ofRules(cursor.ruleMark(), slots[index], cursor.position());
         }
         long position = fill(page, cursor.position(), Math.max(count, countMin), _ -> false);
-        return position == 0 ? startFrom(index + 1) : cursor(index, cursor.slot(), ScanCursor.roundedForRules(position));
+        return position == 0
+                ? startFrom(index + 1)
+                : cursor(index, cursor.slot(), ScanCursor.roundedForRules(position));
     }
 
     /** Like {@link KeyPage#fill}, but walks so far that the rounded position advances, unless the page is full. */

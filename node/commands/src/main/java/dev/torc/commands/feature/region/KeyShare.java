@@ -2,9 +2,9 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;

@@ -10,7 +10,8 @@ import java.util.BitSet;
 
 /**
  * REGION SHARDS: all shards, also those without slots. For each its name, its primary's host and port, and as text the
- * hash slots in which its keys of database 0 may lie. An empty host and the port 0 stand for those that the client has used.
+ * hash slots in which its keys of database 0 may lie. An empty host and the port 0 stand for those that the client has
+ * used.
  */
 final class ShardsCommand {
     private ShardsCommand() {}
