@@ -206,7 +206,7 @@ public final class SlotMap {
 
     /** Whether each key has the same primary in both maps, as far as that is certain. */
     public boolean placesKeysLike(SlotMap other) {
-        return hasSamePrimaries(other) && (replicas.size() == 1 || homes.equals(other.homes));
+        return hasSamePrimaries(other) && (primaries().size() == 1 || homes.equals(other.homes));
     }
 
     /** Whether each slot has the same primary in both maps. */

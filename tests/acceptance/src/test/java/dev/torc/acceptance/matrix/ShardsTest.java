@@ -114,10 +114,14 @@ class ShardsTest {
             }
         }
 
-        @Override
-        public void close() {
+        void stop() {
             isDone.set(true);
             clients.forEach(CompletableFuture::join);
+        }
+
+        @Override
+        public void close() {
+            stop();
         }
     }
 
@@ -156,7 +160,7 @@ class ShardsTest {
                 assertThat(torc(sync + " --switch 60")).contains("Now: the target has everything");
                 assertBalanced(to);
                 source.nodes.forEach(node -> node.expect("CLIENT UNPAUSE"));
-                transfers.close();
+                transfers.stop();
                 assertThat(to.expect("GET", "transfers").text()).isEqualTo(transfers.acknowledged.toString());
             }
             assertHas(to, keys);
