@@ -25,7 +25,7 @@ final class Delivery {
     private static final String FORGOTTEN = "FORGOTTEN ";
 
     /** One INVALIDATE MATCH of another region. */
-    private record Pattern(String origin, String latin1, long asOfMs) {}
+    private record Pattern(String origin, String latin1, long asOfMs, KeyScope scope) {}
 
     private final Nodes nodes;
     private final Traffic traffic;
@@ -53,7 +53,8 @@ final class Delivery {
                     case Event.Key key -> keys.put(i, key);
                     case Event.Match match ->
                         patterns.merge(
-                                new Pattern(origin, new String(match.pattern(), ISO_8859_1), match.asOfMs()),
+                                new Pattern(
+                                        origin, new String(match.pattern(), ISO_8859_1), match.asOfMs(), match.scope()),
                                 match.slots(),
                                 SlotSet::with);
                     case Event.Tags tags -> {
@@ -141,7 +142,8 @@ final class Delivery {
     }
 
     private void follow(Pattern pattern, SlotSet slots) throws IOException {
-        Event.Match whole = new Event.Match(pattern.latin1.getBytes(ISO_8859_1), pattern.asOfMs, slots);
+        Event.Match whole =
+                new Event.Match(pattern.latin1.getBytes(ISO_8859_1), pattern.asOfMs, slots, false, pattern.scope);
         SlotWalks.match(nodes, pattern.origin, whole);
         traffic.merged();
     }

@@ -255,13 +255,14 @@ sealed interface Event {
      * @param asOfMs replicated values that were written after this time stay
      * @param slots at least one. In a record they are all of one partition
      * @param isRetold whether it is an earlier pattern, which a region may have missed
+     * @param scope narrows the keys of the slots
      */
-    record Match(byte[] pattern, long asOfMs, SlotSet slots, boolean isRetold) implements Event {
+    record Match(byte[] pattern, long asOfMs, SlotSet slots, boolean isRetold, KeyScope scope) implements Event {
         private static final char TYPE = 'M';
         private static final char RETOLD_TYPE = 'P';
 
         Match(byte[] pattern, long asOfMs, SlotSet slots) {
-            this(pattern, asOfMs, slots, false);
+            this(pattern, asOfMs, slots, false, KeyScope.ALL);
         }
 
         @Override
@@ -271,14 +272,17 @@ sealed interface Event {
 
         @Override
         public byte[] recordValue() {
-            return concat(isRetold ? RETOLD_TYPE : TYPE, (asOfMs + " " + slots).getBytes(StandardCharsets.US_ASCII));
+            String keys = scope.equals(KeyScope.ALL) ? "" : " " + scope.homeSlots() + " " + scope.rules();
+            return concat(
+                    isRetold ? RETOLD_TYPE : TYPE, (asOfMs + " " + slots + keys).getBytes(StandardCharsets.US_ASCII));
         }
 
         static Match read(byte[] pattern, String text, boolean isRetold) {
-            String[] words = text.split(" ", 3);
+            String[] words = text.split(" ", 5);
             long asOfMs = Long.parseLong(words[0]);
             require(asOfMs >= 0);
-            return new Match(pattern, asOfMs, someSlots(words), isRetold);
+            KeyScope scope = words.length < 4 ? KeyScope.ALL : KeyScope.parse(words[2], words[3]);
+            return new Match(pattern, asOfMs, someSlots(words), isRetold, scope);
         }
     }
 

@@ -79,7 +79,8 @@ record InvalidationResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic
             SlotSet own = slots.within(map.hashSlotsOf(primary, KeyShare.DB));
             long floor = reading.floorOf(primary);
             own.stream().forEach(slot -> floors[slot] = Math.max(floors[slot], floor));
-            sendPatterns(reading.patterns.getOrDefault(primary, List.of()), own, batch);
+            KeyScope scope = KeyScope.of(SlotSet.of(map.slotsOf(primary)), map.homes());
+            sendPatterns(reading.patterns.getOrDefault(primary, List.of()), own, scope, batch);
         }
         batch.await();
         return floors;
@@ -104,13 +105,14 @@ record InvalidationResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic
         return reading;
     }
 
-    private void sendPatterns(List<RespValue> pairs, SlotSet slots, OwnTopic.Batch batch) throws IOException {
+    private void sendPatterns(List<RespValue> pairs, SlotSet slots, KeyScope scope, OwnTopic.Batch batch)
+            throws IOException {
         for (SlotSet partition : Topics.byPartition(slots, topic.partitions())) {
             for (int i = 0; i + 1 < pairs.size(); i += 2) {
                 byte[] pattern = Objects.requireNonNullElse(pairs.get(i).bytes(), new byte[0]);
                 batch.send(
                         partition.first(),
-                        new Event.Match(pattern, pairs.get(i + 1).integer(), partition, true));
+                        new Event.Match(pattern, pairs.get(i + 1).integer(), partition, true, scope));
                 traffic.told();
             }
         }

@@ -86,6 +86,9 @@ final class ShardChanges {
         /** The slots that changes behind the stretch may concern. */
         SlotSet laterSlots = SlotSet.NONE;
 
+        /** The {@link ShardProgress#scope} behind the stretch. */
+        long laterScope;
+
         /** The regions that may have writes which the shard has lost. */
         final Deque<String> toAsk = new ArrayDeque<>();
 
@@ -202,8 +205,13 @@ final class ShardChanges {
         Stretch next = new Stretch();
         next.end = reply.item(1).text();
         next.asOfMs = reply.item(2).integer();
+        KeyScope scopeBefore = scope();
         SlotSet lately = learnSlots(primary, reply.item(7).integer(), isLost || isEmptied);
         next.laterSlots = next.asOfMs > 0 ? lately : progress.slots();
+        KeyScope scope = scope();
+        // Unless the shard's keys have been the same throughout, a pattern covers all keys of the slots.
+        boolean isScopeKnown = scope.digest() == progress.scope();
+        next.laterScope = isScopeKnown || next.asOfMs > 0 && scope.equals(scopeBefore) ? scope.digest() : 0;
         if (reply.items().size() > 9) {
             next.toAsk.addAll(reply.item(9).items(RespValue::text));
         }
@@ -220,12 +228,20 @@ final class ShardChanges {
             next.tags.addAll(tags(reply));
             for (RespValue match : reply.item(6).items()) {
                 for (SlotSet slots : Topics.byPartition(progress.slots(), topic.partitions())) {
-                    next.patterns.add(
-                            new Event.Match(bytes(match.item(0)), match.item(1).integer(), slots));
+                    next.patterns.add(new Event.Match(
+                            bytes(match.item(0)),
+                            match.item(1).integer(),
+                            slots,
+                            false,
+                            isScopeKnown ? scope : KeyScope.ALL));
                 }
             }
         }
         return next;
+    }
+
+    private KeyScope scope() {
+        return layout == null ? KeyScope.ALL : layout.scopeOf(shard);
     }
 
     private static List<Event.Tag> tags(RespValue reply) throws IOException {
@@ -260,7 +276,8 @@ final class ShardChanges {
         known = ShardLayout.ask(nodes, primary);
         layout = known;
         layoutNumber = number;
-        progress = new ShardProgress(progress.position(), progress.slots().with(known.slotsOf(shard)));
+        progress =
+                new ShardProgress(progress.position(), progress.slots().with(known.slotsOf(shard)), progress.scope());
         return before.with(known.slotsOf(shard));
     }
 
@@ -351,7 +368,7 @@ final class ShardChanges {
 
     private void finish(Stretch done) {
         isFounding = false;
-        progress = new ShardProgress(done.end, done.laterSlots);
+        progress = new ShardProgress(done.end, done.laterSlots, done.laterScope);
         if (!done.toResend.isEmpty()) {
             listener.resend(done.toResend, done.hasLostTags);
             hasGap = true;

@@ -7,6 +7,7 @@ import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Has the own cluster walk over the keys of some slots, for another region's event. Each shard gets one command, and
@@ -32,8 +33,10 @@ final class SlotWalks {
      * @throws IOException if some keys may be left
      */
     static void match(Nodes nodes, String origin, Event.Match match) throws IOException {
-        Command command = rest ->
-                rest.request("REGION", "MATCH", match.pattern(), match.asOfMs(), rest.slots, rest.cursor, origin);
+        Command command = rest -> rest.request(Stream.concat(
+                        Stream.of("REGION", "MATCH", match.pattern(), match.asOfMs(), rest.slots, rest.cursor, origin),
+                        match.scope().option().stream())
+                .toArray());
         walk(nodes, match.slots(), command);
     }
 

@@ -49,8 +49,9 @@ class EventTest {
     @Test
     void aListAndARetoldPatternKeepAllTheirParts() {
         SlotSet slots = SlotSet.parse("1-5,9");
-        for (Event event :
-                List.of(new Event.Living(7, slots, new byte[24]), new Event.Match(bytes("p*"), 7, slots, true))) {
+        for (Event event : List.of(
+                new Event.Living(7, slots, new byte[24]),
+                new Event.Match(bytes("p*"), 7, slots, true, KeyScope.parse("5-9", "0,7,pa")))) {
             assertThat(Event.read(event.recordKey(), event.recordValue()))
                     .usingRecursiveComparison()
                     .isEqualTo(event);

@@ -76,6 +76,43 @@ class RegionSimulationTest {
         playRules(1, GAP_SEEDS - 1);
     }
 
+    /** Each shard gives a pattern its own time, which other regions must apply to that shard's keys alone. */
+    @Large
+    @Test
+    void valuesWrittenAfterAPatternStayUnderPlacementRules() throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        try (SimulatedRegions regions = new SimulatedRegions(List.of("eu", "us"), random)) {
+            SimulatedCluster eu = regions.clusters.get("eu");
+            eu.toggleRule("r:a");
+            eu.toggleRule("r:b");
+            assertThat(eu.shardOf("r:a")).isNotEqualTo(eu.shardOf("r:b"));
+            eu.betweenShards = regions::pause;
+            List<String> keys = List.of("r:a1", "r:a2", "r:b1", "r:b2", "r:c1", "r:c2", "r:c3", "r:c4");
+            Life life = new Life(regions, random, 1);
+            life.calmDown();
+            keys.forEach(key -> run(regions, "eu", key, "HSET", key, "old", "1"));
+            life.calmDown();
+
+            run(regions, "eu", "r:a1", "INVALIDATE", "MATCH", "r:[abc]*");
+            regions.pause();
+            keys.forEach(key -> run(regions, "eu", key, "HSET", key, "new", "1"));
+            life.calmDown();
+            life.calmDown();
+            for (String region : regions.names()) {
+                assertThat(keys)
+                        .allSatisfy(key -> assertThat(run(regions, region, key, "HKEYS", key))
+                                .as("%s in %s", key, region)
+                                .isEqualTo("*1\r\n$3\r\nnew\r\n"));
+            }
+        }
+    }
+
+    private static String run(SimulatedRegions regions, String region, String key, String... command) {
+        return regions.call(region, key, false, List.of(List.of(command)))
+                .getFirst()
+                .wire();
+    }
+
     private void playRules(int skipped, int seeds) throws IOException {
         play(skipped, seeds, _ -> 2, life -> life.withRules().withAllFaults());
         play(skipped, seeds, _ -> 3, life -> life.withRules().withGaps());

@@ -43,6 +43,9 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     /** Runs between any two commands of the relay, so that clients and faults meet it in the middle of its work. */
     Runnable meanwhile = () -> {};
 
+    /** Runs after each shard's part of a command for all shards. */
+    Runnable betweenShards = () -> {};
+
     /** One of this many commands of the relay loses its reply; 0: none. */
     int losses;
 
@@ -152,6 +155,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         for (SimulatedServer primary : primaries) {
             String reply = primary.run(primary.peer, words).strip();
             answer = reply.startsWith("-") ? "PARTIAL " + reply.substring(1) : answer;
+            betweenShards.run();
         }
         // As between real shards, all learn the highest number of an invalidation.
         long highest = primaries.stream()

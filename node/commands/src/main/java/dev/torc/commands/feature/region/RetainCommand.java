@@ -50,7 +50,7 @@ final class RetainCommand implements SlotWalk.Work {
             throw new CommandException("ERR floor or list (expected: the number of an invalidation, and 8 bytes for"
                     + " each of two bounds and for each fingerprint)");
         }
-        SlotWalk walk = new SlotWalk(call, 3);
+        SlotWalk walk = new SlotWalk(call, 3, new KeyShare(call, 7));
         RetainCommand retain = new RetainCommand(call, mode);
         int origin = retain.regions.config().numbers().getOrDefault(call.text(6), 0);
         retain.regions.thirds.remember(origin, walk.slots(), retain.floor);

@@ -24,7 +24,6 @@ final class SlotWalk {
 
     private static final int RECORDS_UNDER_LOCK = 512;
     private static final int SLOTS_UNDER_LOCK = 64;
-    private static final int SHARE_ARGUMENT = 7;
     private static final long WITHIN_SLOT = SlotSet.lastHash(0);
 
     /** What a walk is for. Its partition is locked for each call. */
@@ -51,10 +50,10 @@ final class SlotWalk {
     private int records;
 
     /** @param at index of the argument with the slots. The cursor follows it */
-    SlotWalk(Call call, int at) {
+    SlotWalk(Call call, int at, KeyShare share) {
         this.call = call;
         this.slots = KeyShare.slotsIn(call, at);
-        this.share = new KeyShare(call, SHARE_ARGUMENT);
+        this.share = share;
         this.slot = firstFrom(0);
         if (slot == Slots.COUNT) {
             throw new CommandException(RegionErrors.BAD_SLOT_SET);
