@@ -41,7 +41,7 @@ record KeyShare(SlotSet ruleSlots, List<Object> option) {
                 shares.add(of(homes, SlotSet.of(own)));
             }
         }
-        return shares;
+        return List.copyOf(shares);
     }
 
     private static KeyShare of(Homes homes, SlotSet ruleSlots) {

@@ -167,7 +167,7 @@ final class FormatDescription {
         classes("topology.SharedSettings", "topology.FailedNodes", "topology.NodeFormats", "topology.Pulse");
         classes("topology.Lineage", "topology.Lineage$Gap", "topology.Lineage$Evidence");
 
-        section("regions", 4); // the last level that has changed them
+        section("regions", 7); // the last level that has changed them
         classes("relay.Event");
         constants("commands.feature.region.state.StateFormat", "(?!.*_MAX$).*");
 
