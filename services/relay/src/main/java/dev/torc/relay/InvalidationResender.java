@@ -75,10 +75,12 @@ record InvalidationResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic
         }
         SlotMap map = nodes.slots();
         Reading reading = sendTags(map.primaries(), partitions, batch);
-        slots.stream().forEach(slot -> floors[slot] = reading.floorOf(map.primary(slot)));
         for (Node primary : map.primaries()) {
-            SlotSet own = slots.within(SlotSet.of(map.slotsOf(primary)));
-            sendPatterns(reading.patterns.getOrDefault(primary, List.of()), own, batch);
+            SlotSet own = slots.within(map.hashSlotsOf(primary, KeyShare.DB));
+            long floor = reading.floorOf(primary);
+            own.stream().forEach(slot -> floors[slot] = Math.max(floors[slot], floor));
+            KeyScope scope = KeyScope.of(SlotSet.of(map.slotsOf(primary)), map.homes());
+            sendPatterns(reading.patterns.getOrDefault(primary, List.of()), own, scope, batch);
         }
         batch.await();
         return floors;
@@ -103,13 +105,14 @@ record InvalidationResender(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic
         return reading;
     }
 
-    private void sendPatterns(List<RespValue> pairs, SlotSet slots, OwnTopic.Batch batch) throws IOException {
+    private void sendPatterns(List<RespValue> pairs, SlotSet slots, KeyScope scope, OwnTopic.Batch batch)
+            throws IOException {
         for (SlotSet partition : Topics.byPartition(slots, topic.partitions())) {
             for (int i = 0; i + 1 < pairs.size(); i += 2) {
                 byte[] pattern = Objects.requireNonNullElse(pairs.get(i).bytes(), new byte[0]);
                 batch.send(
                         partition.first(),
-                        new Event.Match(pattern, pairs.get(i + 1).integer(), partition, true));
+                        new Event.Match(pattern, pairs.get(i + 1).integer(), partition, true, scope));
                 traffic.told();
             }
         }

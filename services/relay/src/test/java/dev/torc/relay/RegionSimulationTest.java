@@ -64,6 +64,62 @@ class RegionSimulationTest {
         playGaps(1, GAP_SEEDS - 1);
     }
 
+    @Large
+    @Test
+    void regionsMayHaveDifferentPlacementRules() throws IOException {
+        playRules(0, 1);
+    }
+
+    @Nightly
+    @Test
+    void regionsMayHaveDifferentPlacementRulesInMoreLives() throws IOException {
+        playRules(1, GAP_SEEDS - 1);
+    }
+
+    /** Each shard gives a pattern its own time, which other regions must apply to that shard's keys alone. */
+    @Large
+    @Test
+    void valuesWrittenAfterAPatternStayUnderPlacementRules() throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        try (SimulatedRegions regions = new SimulatedRegions(List.of("eu", "us"), random)) {
+            SimulatedCluster eu = regions.clusters.get("eu");
+            eu.toggleRule("r:a");
+            eu.toggleRule("r:b");
+            assertThat(eu.shardOf("r:a")).isNotEqualTo(eu.shardOf("r:b"));
+            eu.betweenShards = regions::pause;
+            List<String> keys = List.of("r:a1", "r:a2", "r:b1", "r:b2", "r:c1", "r:c2", "r:c3", "r:c4");
+            Life life = new Life(regions, random, 1);
+            life.calmDown();
+            keys.forEach(key -> run(regions, "eu", key, "HSET", key, "old", "1"));
+            life.calmDown();
+
+            run(regions, "eu", "r:a1", "INVALIDATE", "MATCH", "r:[abc]*");
+            regions.pause();
+            keys.forEach(key -> run(regions, "eu", key, "HSET", key, "new", "1"));
+            life.calmDown();
+            life.calmDown();
+            for (String region : regions.names()) {
+                assertThat(keys)
+                        .allSatisfy(key -> assertThat(run(regions, region, key, "HKEYS", key))
+                                .as("%s in %s", key, region)
+                                .isEqualTo("*1\r\n$3\r\nnew\r\n"));
+            }
+        }
+    }
+
+    private static String run(SimulatedRegions regions, String region, String key, String... command) {
+        return regions.call(region, key, false, List.of(List.of(command)))
+                .getFirst()
+                .wire();
+    }
+
+    private void playRules(int skipped, int seeds) throws IOException {
+        play(skipped, seeds, _ -> 2, life -> life.withRules().withAllFaults());
+        play(skipped, seeds, _ -> 3, life -> life.withRules().withGaps());
+        assertThat(afterOthers).as("reads after another region's change").isGreaterThan(100L * seeds);
+        assertThat(promised).as("reads of values that had to be there").isGreaterThan(50L * seeds);
+    }
+
     private void playAllFaults(int skipped, int seeds) throws IOException {
         play(skipped, seeds, random -> 1 + random.nextInt(2), Life::withAllFaults);
 
@@ -132,11 +188,32 @@ class RegionSimulationTest {
         private boolean mayLose;
         private boolean hasGaps;
         private boolean hasFaults;
+        private boolean hasRules;
 
         Life(SimulatedRegions regions, SplittableRandom random, int numbers) {
             this.regions = regions;
             this.random = random;
             this.rule = new OneRule(regions, random, numbers);
+        }
+
+        /** Gives each region placement rules of its own, and changes them among the faults. */
+        Life withRules() {
+            hasRules = true;
+            regions.clusters.values().forEach(cluster -> {
+                toggleRule(cluster);
+                toggleRule(cluster);
+                toggleRule(cluster);
+            });
+            return this;
+        }
+
+        /** The prefixes match the keys' hash tags. */
+        private void toggleRule(SimulatedCluster cluster) {
+            List<String> prefixes = List.of("TAGGED", "S", "HASH", "COUNTER", "LIST");
+            String prefix = prefixes.get(random.nextInt(prefixes.size()));
+            rule.note(cluster.name + " adds or removes the rule for " + prefix);
+            snapshots.removeIf(snapshot -> snapshot.cluster == cluster);
+            cluster.toggleRule(prefix);
         }
 
         void withAllFaults() {
@@ -242,6 +319,8 @@ class RegionSimulationTest {
                     fail(choice, cluster, shard);
                 } else if (choice >= 12 && choice < 12 + Gap.values().length && hasGaps) {
                     loseEvents(Gap.values()[choice - 12], cluster, shard);
+                } else if (choice >= 20 && choice < 23 && hasRules) {
+                    toggleRule(cluster);
                 } else if (choice >= 110) {
                     rule.note("values of " + cluster.name + "'s shard " + shard + " go to the SSD");
                     cluster.primaries.get(shard).ssd.takeValues();

@@ -1,17 +1,18 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import java.util.BitSet;
 
 /**
- * REGION SHARDS: all shards, also those without slots. For each its name, its primary's host and port, and its slots as
- * text. An empty host and the port 0 stand for those that the client has used.
+ * REGION SHARDS: all shards, also those without slots. For each its name, its primary's host and port, and as text the
+ * hash slots in which its keys of database 0 may lie. With placement rules, its own slots and the rules follow. An
+ * empty host and the port 0 stand for those that the client has used.
  */
 final class ShardsCommand {
     private ShardsCommand() {}
@@ -21,11 +22,11 @@ final class ShardsCommand {
         Reply reply = call.reply();
         if (cluster == null) {
             reply.array(1);
-            shard(reply, "server", "", 0, SlotSet.ALL);
+            shard(reply, "server", "", 0, SlotSet.ALL, Homes.NONE);
             return;
         }
         ClusterView view = cluster.view();
-        requireHashSlots(call);
+        Homes homes = call.keyspace().homes();
         ClusterEndpoints endpoints = new ClusterEndpoints(call.server().settings().cluster, call.client());
         reply.array(view.shards().size());
         for (int i = 0; i < view.shards().size(); i++) {
@@ -34,24 +35,20 @@ final class ShardsCommand {
             view.slots(i).forEach(range -> slots.set(range.first(), range.last() + 1));
             String host = endpoints.host(shard.primary());
             host = host == null || host.equals("?") ? "" : host;
-            shard(reply, shard.id(), host, endpoints.port(shard.primary()), SlotSet.of(slots));
+            shard(reply, shard.id(), host, endpoints.port(shard.primary()), SlotSet.of(slots), homes);
         }
     }
 
-    /** Stops a relay, which finds keys by hash slot, before it can miss those that a placement rule has moved. */
-    static void requireHashSlots(Call call) {
-        if (call.server().cluster() instanceof Cluster cluster
-                && cluster.view().shards().size() > 1
-                && call.keyspace().homes().hasRules(RegionCommands.DB)) {
-            throw new CommandException(RegionErrors.PLACEMENT_RULES);
-        }
-    }
-
-    private static void shard(Reply reply, String name, String host, int port, SlotSet slots) {
-        reply.array(4);
+    private static void shard(Reply reply, String name, String host, int port, SlotSet slots, Homes homes) {
+        boolean hasRules = homes.hasRules(RegionCommands.DB);
+        reply.array(hasRules ? 6 : 4);
         reply.bulk(name);
         reply.bulk(host);
         reply.integer(port);
-        reply.bulk(slots.toString());
+        reply.bulk(homes.hashSlots(RegionCommands.DB, slots).toString());
+        if (hasRules) {
+            reply.bulk(slots.toString());
+            reply.bulk(homes.text());
+        }
     }
 }
