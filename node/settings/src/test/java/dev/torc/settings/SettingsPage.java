@@ -16,6 +16,7 @@ final class SettingsPage {
 
             `CONFIG GET`, `CONFIG SET` and `CONFIG REWRITE` work as in Redis. A rewrite changes only the main file, puts
             a setting after any `include` that would override it, and fails if the result would not load identically.
+            The file may then hold passwords, so only its owner and its group keep their access. `ACL SAVE` does the same.
 
             - **used** settings behave as in Redis, and **own** settings exist only in Torc.
             - **not needed**, **not yet** and **newer** settings are accepted but have no effect, which is logged at

@@ -41,7 +41,7 @@ final class TextReading {
             entry("dev.torc.app.warmup.Priorities", KERNEL),
             entry("dev.torc.server.OomScore", KERNEL),
             entry("dev.torc.server.OpenFileLimit", KERNEL),
-            entry("dev.torc.server.JvmProcess", KERNEL),
+            entry("dev.torc.server.ProcessUsage", KERNEL),
             entry("dev.torc.app.up.UpDirectory", OWN),
             entry("dev.torc.app.up.StoredData", OWN),
             entry("dev.torc.relay.LocalBroker", LOG),
