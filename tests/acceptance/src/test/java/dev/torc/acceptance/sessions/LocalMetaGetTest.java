@@ -29,6 +29,8 @@ class LocalMetaGetTest {
                     .startsWith("HD W");
             primary.expect("SET", "fresh", "1", "EX", "1000");
             replica.expect("READONLY");
+            // For other clients than a proxy, a replica fetches the reply whenever its lease has lapsed.
+            replica.expect("CLIENT", "CAPA", "proxy-reads-first");
             await().until(() -> read(replica, "mg fresh R10").equals("HD"));
 
             for (String request : List.of("mg stale", "mg expiring R2000", "mg vacant")) {
