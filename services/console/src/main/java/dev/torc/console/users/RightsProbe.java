@@ -3,6 +3,7 @@ package dev.torc.console.users;
 import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.protocol.reply.Errors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +67,7 @@ public final class RightsProbe {
         // A cluster's replica redirects writes with a key. Its READONLY for those without one says nothing of the user.
         boolean redirects = false;
         for (RespValue reply : replies) {
-            redirects |= isError(reply, "MOVED ");
+            redirects |= reply.isError() && ErrorKind.of(reply.text()) == ErrorKind.REDIRECT;
         }
         List<String> allowed = new ArrayList<>(queued.getFirst().isError() ? List.of() : List.of("MULTI"));
         for (int i = 0; i < lines.size(); i++) {
