@@ -203,7 +203,7 @@ public final class ReadLinks implements AutoCloseable {
             RespClient open = Login.client(socket, server, RespClient.REPLY_MAX);
             open.call("HELLO", Integer.toString(target.session.protocol()));
             open.call("SELECT", Integer.toString(target.session.database()));
-            open.call("TORC", "AS", target.session.user());
+            open.call("TORC", "AS", target.session.user(), "FETCH");
             return open;
         }
     }

@@ -266,6 +266,9 @@ final class Execution {
         } catch (RuntimeException e) {
             fail(spec, e, mark);
         }
+        if (call.client().hasTriedToWrite() && !call.client().inExec()) {
+            refuseFetch(mark);
+        }
         if (!end(spec, mark, shieldedBefore)) {
             return;
         }
@@ -293,6 +296,13 @@ final class Execution {
             stats.ranInBatch(spec, failed);
         }
         timedAlone = timed;
+    }
+
+    /** Replaces the whole reply, because the script may have caught its error, or run inside a transaction. */
+    private void refuseFetch(long mark) {
+        call.client().triedToWrite(false);
+        reply.truncate(mark);
+        reply.error(Errors.READ_ONLY);
     }
 
     /** Whether no feature needs the time of each command, or has to see it. */

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -35,8 +34,6 @@ final class ForwardedReads {
     private static final byte[] FAILED = {};
     private static final Set<String> STATELESS = Set.of("ping", "echo", "time");
     private static final int ERROR_BYTES = 200;
-    private static final Pattern REFUSED_WRITE =
-            Pattern.compile("(?m)^-ERR .{0,200}(from read-only scripts|using \\*_ro command)");
 
     private final Call call;
 
@@ -44,7 +41,7 @@ final class ForwardedReads {
         this.call = call;
     }
 
-    /** Whether a client's command may be forwarded, alone or in a transaction. Scripts run as read-only ones. */
+    /** Whether a client's command may be forwarded, alone or in a transaction. Scripts may only read. */
     static boolean suits(Client client, CommandSpec spec) {
         return isRead(spec) && client.protocol() != Reply.MEMCACHED && !ProxyConnections.includes(client);
     }
@@ -147,41 +144,22 @@ final class ForwardedReads {
     private byte[] encode() {
         List<byte[]> words = new ArrayList<>(
                 IntStream.range(0, call.count()).mapToObj(call::bytes).toList());
-        if (isScript(call.spec())) {
-            String name = call.spec().name().replace("_ro", "");
-            // The client may have loaded the script only here.
-            if (name.equals("evalsha") && ScriptCache.of(call.server()).source(call.text(1)) instanceof byte[] source) {
-                name = "eval";
-                words.set(1, source);
-            }
-            words.set(0, ascii(name + "_ro"));
+        String name = call.spec().name();
+        // The client may have loaded the script only here.
+        if (name.startsWith("evalsha") && ScriptCache.of(call.server()).source(call.text(1)) instanceof byte[] source) {
+            words.set(0, ascii(name.replace("evalsha", "eval")));
+            words.set(1, source);
         }
         return RespClient.encode(words);
     }
 
-    /** A script that turns out to write belongs at the primary, like any write. So does its transaction. */
-    private boolean isFinal(byte[] reply) {
-        if (reply.length == 0) {
-            return false;
-        }
-        if (reply[0] != '-') {
-            return call.client().transaction() == null || !(mayWrite() && refusesWrite(reply));
+    /** The primary answers READONLY for a script that tries to write, which is then redirected like any write. */
+    private static boolean isFinal(byte[] reply) {
+        if (reply.length == 0 || reply[0] != '-') {
+            return reply.length > 0;
         }
         String error = new String(reply, 1, Math.min(reply.length - 1, ERROR_BYTES), StandardCharsets.ISO_8859_1);
-        return !ErrorKind.of(error).isHiddenByProxy() && !(mayWrite() && refusesWrite(reply));
-    }
-
-    private boolean mayWrite() {
-        List<CommandSpec> specs = new ArrayList<>();
-        forEachCommand(() -> specs.add(call.spec()));
-        return specs.stream().anyMatch(spec -> isScript(spec) && !spec.isReadonly());
-    }
-
-    /** A value that looks like such an error only causes a redirect. */
-    private static boolean refusesWrite(byte[] reply) {
-        return REFUSED_WRITE
-                .matcher(new String(reply, StandardCharsets.ISO_8859_1))
-                .find();
+        return !ErrorKind.of(error).isHiddenByProxy();
     }
 
     /** The reply may be older than a change that this replica has already announced. */

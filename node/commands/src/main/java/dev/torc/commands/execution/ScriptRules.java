@@ -64,6 +64,10 @@ final class ScriptRules {
             }
             CombinationChecks.observeScript(call, Need.ONLY_SHARD, "no-cluster");
         }
+        if (flags != null && !onlyReads && call.client().isFetching()) {
+            call.client().triedToWrite(true);
+            return Errors.READ_ONLY.text();
+        }
         return flags != null && onlyReads && !declaresNoWrites
                 ? "ERR Can not execute a script with write flag using *_ro command."
                 : null;
@@ -77,8 +81,14 @@ final class ScriptRules {
 
     /** Keeps a script to what it has declared: whether it writes, and which keys it uses. */
     Verdict checkDeclaration(Call call, long hash, Context context) {
-        if (onlyReads && (call.spec().isWrite() || call.spec().has(Trait.MAY_REPLICATE))) {
-            return Verdict.refuse("ERR Write commands are not allowed from read-only scripts.");
+        if (call.spec().isWrite() || call.spec().has(Trait.MAY_REPLICATE)) {
+            if (onlyReads) {
+                return Verdict.refuse("ERR Write commands are not allowed from read-only scripts.");
+            }
+            if (call.client().isFetching()) {
+                call.client().triedToWrite(true);
+                return Verdict.refuse(Errors.READ_ONLY);
+            }
         }
         return isLocked(call.spec(), hash)
                 ? Verdict.RUN

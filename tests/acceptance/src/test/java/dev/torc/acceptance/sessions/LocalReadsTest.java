@@ -458,6 +458,15 @@ class LocalReadsTest {
                 .isEqualTo("v");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"redis.pcall('del', KEYS[1]) return 1", "#!lua\nreturn 1"})
+    void aScriptThatWouldWriteIsRedirectedEvenIfItCatchesErrors(String script) {
+        say(primary, "SET kept v");
+
+        assertThat(replica.call("EVAL", script, "1", "kept").text()).startsWith("MOVED ");
+        assertThat(say(replica, "GET kept")).isEqualTo("$1 v");
+    }
+
     @Test
     void aTransactionWhoseScriptWritesIsRedirectedAsAWhole() {
         say(primary, "SET kept v");

@@ -40,6 +40,8 @@ public final class Client {
     private boolean authenticated;
     private boolean member;
     private boolean proxied;
+    private boolean isFetching;
+    private boolean hasTriedToWrite;
     private boolean hasAdminPassword;
     private @Nullable HostedClient hosted;
     private boolean noEvict;
@@ -222,6 +224,24 @@ public final class Client {
 
     public void authenticated(boolean to) {
         authenticated = to;
+    }
+
+    /** Whether a replica fetches replies over this connection, so that its scripts must not write (TORC AS FETCH). */
+    public boolean isFetching() {
+        return isFetching;
+    }
+
+    public void fetching(boolean to) {
+        isFetching = to;
+    }
+
+    /** Whether a script in a fetching connection's current command would have written. */
+    public boolean hasTriedToWrite() {
+        return hasTriedToWrite;
+    }
+
+    public void triedToWrite(boolean to) {
+        hasTriedToWrite = to;
     }
 
     /** Whether the connection is a proxy's, which shares it among clients of the same user (TORC AS). */
