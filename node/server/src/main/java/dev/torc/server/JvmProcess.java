@@ -14,9 +14,11 @@ abstract class JvmProcess implements ServerProcess {
     /** A coroutine counts the stack that its calls use, and stops well before this size. */
     private static final int COROUTINE_THREAD_STACK_BYTES = 2 << 20;
 
-    /** Asked only once, because each answer takes several reads of files. */
+    /** Asking for the machine's memory reads several files, and a container's limit changes rarely. */
+    private static final long MEMORY_CACHED_NS = 1_000_000_000;
+
+    /** Read on first use. */
     private static final class Facts {
-        static final long MACHINE_MEMORY_BYTES = MachineMemory.askJvm();
         static final String EXECUTABLE =
                 FileNames.value(ProcessHandle.current().info().command().orElse(""));
     }
@@ -25,6 +27,8 @@ abstract class JvmProcess implements ServerProcess {
     private final ProcessUsage usage;
     private final long startedMs = System.currentTimeMillis();
     private final String runId = HexFormat.of().formatHex(secureRandom(20));
+    private long machineMemoryBytes;
+    private long memoryAskedNs;
 
     JvmProcess(Serving serving) {
         this.serving = serving;
@@ -146,8 +150,13 @@ abstract class JvmProcess implements ServerProcess {
     }
 
     @Override
-    public long machineMemoryBytes() {
-        return Facts.MACHINE_MEMORY_BYTES;
+    public synchronized long machineMemoryBytes() {
+        long nowNs = System.nanoTime();
+        if (machineMemoryBytes == 0 || nowNs - memoryAskedNs > MEMORY_CACHED_NS) {
+            machineMemoryBytes = MachineMemory.askJvm();
+            memoryAskedNs = nowNs;
+        }
+        return machineMemoryBytes;
     }
 
     @Override
