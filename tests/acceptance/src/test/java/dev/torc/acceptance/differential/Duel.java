@@ -325,6 +325,7 @@ final class Duel implements AutoCloseable {
     private void hangUp(String name) {
         redis.hangUp(name);
         tested.hangUp(name);
+        tested.awaitSubscribers(redis.subscribers());
     }
 
     private void closeClient(String name) {

@@ -1,5 +1,7 @@
 package dev.torc.acceptance.differential;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -117,7 +119,30 @@ final class Side implements AutoCloseable {
         requests.add(List.of("LATENCY", "RESET"));
         awaitClients(list ->
                 list.lines().count() <= 1); // before the statistics are reset: it is counted as often as it has to ask
+        awaitSubscribers(Map.of());
         connection.callAll(requests);
+    }
+
+    /** Returns the number of subscribers of each channel, and of patterns, unless it is 0. */
+    Map<String, String> subscribers() {
+        Map<String, String> counts = new HashMap<>();
+        counts.put("patterns", control().call("PUBSUB", "NUMPAT").text());
+        for (String kind : List.of("", "SHARD")) {
+            for (RespReply channel : control().call("PUBSUB", kind + "CHANNELS").items()) {
+                RespReply count = control().call("PUBSUB", kind + "NUMSUB", channel.text());
+                counts.put(kind + " " + channel.text(), count.items().getLast().text());
+            }
+        }
+        counts.values().removeIf("0"::equals);
+        return counts;
+    }
+
+    /** The nodes behind a proxy notice a closed subscriber after the proxy does, and PUBLISH counts it until then. */
+    void awaitSubscribers(Map<String, String> expected) {
+        await().atMost(PATIENCE)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .until(this::subscribers, expected::equals);
     }
 
     /** Waits for a reply to CLIENT LIST, because the server notices closed connections at its own pace. */
