@@ -91,6 +91,18 @@ class DiscoveryTest {
                 }
                 assertThat(fields(torc.call("ACL", "GETUSER", "default"), "flags"))
                         .isEqualTo(fields(real.call("ACL", "GETUSER", "default"), "flags"));
+                assertThat(torc.call("ACL", "LIST").items())
+                        .singleElement()
+                        .extracting(RespReply::text)
+                        .isEqualTo(real.call("ACL", "LIST").items().getFirst().text().replace(" sanitize-payload", ""));
+                for (RespConnection each : List.of(torc, real)) {
+                    List<RespReply> cache = each.call("SENTINEL", "INFO-CACHE").items();
+                    int replicas = each.call("SENTINEL", "REPLICAS", "mymaster").items().size();
+                    assertThat(cache.getFirst().text()).isEqualTo("mymaster");
+                    assertThat(cache.getLast().items())
+                            .hasSize(1 + replicas)
+                            .allSatisfy(instance -> assertThat(instance.items()).hasSize(2));
+                }
                 assertThat(torc.call("ACL", "CAT").items())
                         .containsAll(real.call("ACL", "CAT").items());
                 assertThat(real.call("ACL", "CAT", "pubsub").items())
