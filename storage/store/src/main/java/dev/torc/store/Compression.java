@@ -550,6 +550,11 @@ public final class Compression {
         return frequent.bytes() + costly.bytes() > 0;
     }
 
+    /** Returns the plain size of the values that are hot or await compression. */
+    long compressibleBytes() {
+        return frequent.bytes() + costly.bytes() + pendingBytes.get();
+    }
+
     /** Queues the hot values for compression, because there is no other way to get room. */
     public void recallHotValues() {
         if (hasHotValues()) {

@@ -63,7 +63,7 @@ final class CompressionQueue {
         this.partition = partition;
         int partitions = compression.keyspace.partitions();
         ring = new long[SERVER_RING_ENTRIES / partitions];
-        hot = new HotValues(SERVER_HOT_CELLS / partitions, compression.frequent, compression.costly, this::add);
+        hot = new HotValues(SERVER_HOT_CELLS / partitions, compression.frequent, compression.costly, this::cooled);
         tick(false, false);
     }
 
@@ -127,6 +127,11 @@ final class CompressionQueue {
         if (!isHot(hash) && add(hash)) {
             addPendingBytes(length);
         }
+    }
+
+    private void cooled(long hash, long length) {
+        add(hash);
+        addPendingBytes(length);
     }
 
     /** Takes plain bytes that were queued, or a negative number for those that were tried. */

@@ -257,9 +257,9 @@ public final class KeyspaceMemory {
         return maxmemory == 0 || used.get() + bytes < maxmemory * NEARLY_FULL;
     }
 
-    /** Returns the most that eviction can free, which is everything but state. */
+    /** Returns the most that eviction can free without touching state, or short-lived state within its share. */
     long evictableBytes() {
-        return sizes.total();
+        return evictionPolicy.keepsState() ? shortLivedShare.spareBytes(maxmemory) : sizes.total();
     }
 
     /** Whether a limit leaves any room for values, beside the index and the heaps, which compression cannot shrink. */
@@ -343,12 +343,17 @@ public final class KeyspaceMemory {
 
     /** Returns how many bytes of short-lived state are safe from {@link EvictionPolicy#VOLATILE_CACHE}. */
     long shortLivedShareBytes() {
-        return shortLivedShare.bytes(maxmemory, used.get());
+        return shortLivedShare.bytes(maxmemory, freeOrCompressibleBytes());
     }
 
     /** Whether {@link EvictionPolicy#VOLATILE_CACHE} may evict short-lived state now. */
     boolean isShortLivedOverShare() {
-        return shortLivedShare.isExceeded(maxmemory, used.get());
+        return shortLivedShare.isExceeded(maxmemory, freeOrCompressibleBytes());
+    }
+
+    private long freeOrCompressibleBytes() {
+        long compressible = keyspace.compression() instanceof Compression active ? active.compressibleBytes() : 0;
+        return Math.max(0, maxmemory - used.get() + compressible);
     }
 
     /**

@@ -30,12 +30,18 @@ final class ShortLivedShare {
         shortLived.set(partition, counts.bytes(KeyClass.SHORT_LIVED));
     }
 
-    long bytes(long limit, long usedBytes) {
-        long room = Math.max(0, limit - usedBytes) + cacheEntries.total() + shortLived.total();
+    /** Returns how much eviction can free before the share begins to shrink. It is negative once it has. */
+    long spareBytes(long limit) {
+        return cacheEntries.total() + Math.max(0, shortLived.total() - limit / MAX_DIVISOR) - limit / CACHE_DIVISOR;
+    }
+
+    /** @param freeBytes includes what compression may still free, so that no lock is evicted for a plain value */
+    long bytes(long limit, long freeBytes) {
+        long room = freeBytes + cacheEntries.total() + shortLived.total();
         return Math.clamp(room - limit / CACHE_DIVISOR, limit / MIN_DIVISOR, limit / MAX_DIVISOR);
     }
 
-    boolean isExceeded(long limit, long usedBytes) {
-        return shortLived.total() > bytes(limit, usedBytes);
+    boolean isExceeded(long limit, long freeBytes) {
+        return shortLived.total() > bytes(limit, freeBytes);
     }
 }

@@ -3,6 +3,8 @@ package dev.torc.commands.compression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Heap;
+import dev.torc.store.ClassUsage;
+import dev.torc.store.KeyClass;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -264,6 +266,33 @@ class HotValuesTest extends CompressionFixture {
             runOnBoth("hget", "h", "field:" + i);
         }
         cache.keyspace().check();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hotStateEvictsNoLocksWithinTheirShare(boolean areLocksFirst) {
+        fillBesideState(200, false);
+        Runnable lock = () -> {
+            for (int i = 0; i < 8_000; i++) {
+                editHashes(1, "set lock:" + i + " token-of-the-worker-" + i + " nx ex 3600");
+                if (i % 100 == 0) {
+                    settle();
+                }
+            }
+        };
+        if (areLocksFirst) {
+            lock.run();
+        }
+
+        decompressedBytes(5, 200, "hget KEY n");
+        assertThat(memory.isExhausted(cache.nowMs())).isFalse();
+        if (!areLocksFirst) {
+            lock.run();
+        }
+
+        ClassUsage usage = new ClassUsage(cache.keyspace());
+        assertThat(usage.bytes(KeyClass.SHORT_LIVED)).isGreaterThan(memory.maxmemory() / 12);
+        assertThat(usage.keys(KeyClass.SHORT_LIVED)).isEqualTo(8_000);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.torc.store.compression;
 
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ public final class HotValues {
 
     private final HotBudget frequent;
     private final HotBudget costly;
-    private final LongConsumer onCooled;
+    private final Listener onCooled;
     private long random = GOLDEN_RATIO;
     private long hotBytes;
 
@@ -47,11 +46,14 @@ public final class HotValues {
     /** That command's stamp for an ordinary use. It is even, and one more stands for a costly use. */
     private int commandStamp;
 
-    /**
-     * @param cells a power of two
-     * @param onCooled receives the hash of each key that is no longer hot
-     */
-    public HotValues(int cells, HotBudget frequent, HotBudget costly, LongConsumer onCooled) {
+    @FunctionalInterface
+    public interface Listener {
+        /** Receives the hash of a key that is no longer hot, and the length of its value. */
+        void cooled(long hash, long length);
+    }
+
+    /** @param cells a power of two */
+    public HotValues(int cells, HotBudget frequent, HotBudget costly, Listener onCooled) {
         this.table = new long[2 * cells];
         this.frequent = frequent;
         this.costly = costly;
@@ -165,7 +167,7 @@ public final class HotValues {
     private void set(int cell, int count, boolean isCostly, long bytes) {
         long before = bytesAt(cell);
         if (bytes == 0 && before > 0) {
-            onCooled.accept(table[cell]);
+            onCooled.cooled(table[cell], before);
         }
         if (isCostly != isCostlyAt(cell) && before > 0) {
             budget(!isCostly).add(-before);
