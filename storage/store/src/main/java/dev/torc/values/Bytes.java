@@ -21,21 +21,38 @@ public final class Bytes {
      */
     public static int compare(long a, int aLength, long b, int bLength) {
         int common = Math.min(aLength, bLength);
-        int i = 0;
-        for (; i + 8 <= common; i += 8) {
-            long x = Memory.getLong(a + i);
-            long y = Memory.getLong(b + i);
-            if (x != y) {
-                return Long.compareUnsigned(Long.reverseBytes(x), Long.reverseBytes(y));
+        long x;
+        long y;
+        if (common >= Long.BYTES) {
+            int last = common - Long.BYTES; // the last word may overlap the one before it
+            int i = 0;
+            while (i < last && Memory.getLong(a + i) == Memory.getLong(b + i)) {
+                i += Long.BYTES;
             }
+            x = Long.reverseBytes(Memory.getLong(a + Math.min(i, last)));
+            y = Long.reverseBytes(Memory.getLong(b + Math.min(i, last)));
+        } else {
+            x = bigEndian(a, common);
+            y = bigEndian(b, common);
         }
-        for (; i < common; i++) {
-            int difference = Memory.getUnsignedByte(a + i) - Memory.getUnsignedByte(b + i);
-            if (difference != 0) {
-                return difference;
-            }
+        return x == y ? aLength - bLength : Long.compareUnsigned(x, y);
+    }
+
+    /** Reads 0 to 8 bytes as a number whose most significant byte comes first. Reads no other bytes. */
+    static long bigEndian(long address, int length) {
+        int rest = Byte.SIZE * (length - Integer.BYTES);
+        if (rest >= 0) {
+            long high = Integer.toUnsignedLong(Integer.reverseBytes(Memory.getInt(address)));
+            int low = Integer.reverseBytes(Memory.getInt(address + length - Integer.BYTES));
+            return high << rest | Integer.toUnsignedLong(low);
         }
-        return aLength - bLength;
+        if (length == 0) {
+            return 0;
+        }
+        int middle = length >> 1;
+        return Memory.getUnsignedByte(address) << Byte.SIZE * (length - 1)
+                | Memory.getUnsignedByte(address + middle) << Byte.SIZE * (length - 1 - middle)
+                | Memory.getUnsignedByte(address + length - 1);
     }
 
     /** Returns a hash of 32 bits. Without the secret seed, nobody can choose strings that collide. */
@@ -45,11 +62,7 @@ public final class Bytes {
         for (; i + 8 <= length; i += 8) {
             h = mix(h ^ Memory.getLong(address + i), P1);
         }
-        long rest = 0;
-        for (; i < length; i++) {
-            rest = rest << 8 | Memory.getUnsignedByte(address + i);
-        }
-        h = mix(h ^ rest, P0);
+        h = mix(h ^ bigEndian(address + i, length - i), P0);
         return (int) (h ^ h >>> 32);
     }
 

@@ -160,7 +160,10 @@ public final class Collection extends CollectionShapes {
      * @param expireAtMs Unix milliseconds, or {@link Kind#NEVER}
      */
     public boolean put(long field, int length, double expireAtMs, long value, int valueLength) {
-        long entry = find(field, length);
+        return putFound(find(field, length), field, length, expireAtMs, value, valueLength);
+    }
+
+    private boolean putFound(long entry, long field, int length, double expireAtMs, long value, int valueLength) {
         if (entry == 0) {
             insertNamed(expireAtMs, field, length, value, valueLength);
             return true;
@@ -168,6 +171,8 @@ public final class Collection extends CollectionShapes {
         reserveLog(kind.form.sizeFor(length, valueLength));
         if (!kind.isScored() || score(entry) == expireAtMs) {
             replaceValue(entry, expireAtMs, field, length, value, valueLength);
+        } else if (isLarge && valueLength == valueLength(entry)) {
+            moveInTree(entry, expireAtMs, field, length, value, valueLength);
         } else {
             replaceEntry(entry, expireAtMs, field, length, value, valueLength);
         }
@@ -178,24 +183,27 @@ public final class Collection extends CollectionShapes {
 
     /** Sets the value of a hash's field and keeps its expiry time. Returns true if the field is new. */
     public boolean update(long field, int length, long value, int valueLength) {
-        long entry = kind.isScored() ? find(field, length) : 0;
-        return entry == 0
-                ? put(field, length, value, valueLength)
-                : put(field, length, score(entry), value, valueLength);
+        return update(find(field, length), field, length, value, valueLength);
+    }
+
+    /** @param entry what {@link #find} has returned for the field, with no other search or change since */
+    public boolean update(long entry, long field, int length, long value, int valueLength) {
+        double expireAtMs = !kind.isScored() ? 0 : entry == 0 ? Kind.NEVER : score(entry);
+        return putFound(entry, field, length, expireAtMs, value, valueLength);
     }
 
     /**
      * Sets the expiry time of an existing field.
      *
+     * @param entry what {@link #find} has returned for the field since the last change
      * @param expireAtMs Unix milliseconds, or {@link Kind#NEVER}
      */
-    public void expireAt(long field, int length, double expireAtMs) {
-        long entry = find(field, length);
+    public void expireAt(long entry, long field, int length, double expireAtMs) {
         int valueLength = valueLength(entry);
-        try (NativeBuffer buffer = NativeBuffer.confined(valueLength)) {
-            long copy = buffer.address(); // the entry is about to move
+        try (NativeBuffer large = valueLength <= SCRATCH_BYTES ? null : NativeBuffer.confined(valueLength)) {
+            long copy = large == null ? scratch() : large.address(); // the entry is about to move
             Memory.copy(value(entry), copy, valueLength);
-            put(field, length, expireAtMs, copy, valueLength);
+            putFound(entry, field, length, expireAtMs, copy, valueLength);
         }
     }
 
@@ -243,11 +251,13 @@ public final class Collection extends CollectionShapes {
     private void replaceEntry(long found, double score, long name, int length, long value, int valueLength) {
         double before = score(found);
         long size = form.sizeFor(length, valueLength);
+        boolean wasLarge = isLarge;
         prepareInsert(size);
         if (isLarge) {
-            ownMember(before, name, length);
+            ownMember(wasLarge ? found : find(name, length));
             insertInTree(score, name, length, value, valueLength, false);
-            removeFromTree(before, name, length);
+            tree.seek(before, name, length);
+            removeFromTree(tree.offsetOfSought());
             writeHeader();
             return;
         }
@@ -285,6 +295,12 @@ public final class Collection extends CollectionShapes {
         long entry = found;
         int before = form.size(entry);
         long after = form.sizeFor(length, valueLength);
+        if (isLarge && valueLength == valueLength(entry) && !tree.nodes.hasViews()) {
+            space.own();
+            Memory.copy(value, value(entry), valueLength);
+            changed = true;
+            return;
+        }
         if (!isLarge && !fitsPacked(0, after - before)) {
             enlarge();
             entry = find(field, length);
@@ -327,7 +343,7 @@ public final class Collection extends CollectionShapes {
         if (before != score) {
             reserveLog(kind.form.sizeFor(length, 0));
             if (isLarge) {
-                moveInTree(entry, score, member, length);
+                moveInTree(entry, score, member, length, 0, 0);
             } else {
                 move(entry, score, member, length);
             }
@@ -336,7 +352,7 @@ public final class Collection extends CollectionShapes {
         return false;
     }
 
-    private void widenScores() {
+    void widenScores() {
         if (count > 0) {
             long to = space.renew((long) space.length() + ShortScores.savedBytes(space.base()));
             ShortScores.widen(space.base(), to);
@@ -372,10 +388,10 @@ public final class Collection extends CollectionShapes {
     }
 
     /**
-     * Moves a member of a large sorted set to the place of its new score. The member is added there before it is
-     * removed from its old place, so on an allocation failure nothing has changed.
+     * Moves an entry of a tree to the place of its new score, where it keeps its size. The entry is added there before
+     * it is removed from its old place, so on an allocation failure nothing has changed.
      */
-    private void moveInTree(long entry, double score, long member, int length) {
+    private void moveInTree(long entry, double score, long member, int length, long value, int valueLength) {
         double before = score(entry);
         int size = form.size(entry);
         tree.seekLeaf(before, member, length);
@@ -387,13 +403,13 @@ public final class Collection extends CollectionShapes {
         tree.seek(score, member, length);
         if (tree.leaf() == leaf) { // usual: the tree of names need not change
             long start = tree.start();
-            form.write(moveEntry(start + offset, start + tree.offsetOfSought()), score, member, length, 0, 0);
+            form.write(moveEntry(start + offset, start + tree.offsetOfSought()), score, member, length, value, valueLength);
             changed = true;
             return;
         }
         long hash = tree.hash(member, length);
         names.own(hash);
-        form.write(tree.splice(tree.offsetOfSought(), 0, size, 1), score, member, length, 0, 0);
+        form.write(tree.splice(tree.offsetOfSought(), 0, size, 1), score, member, length, value, valueLength);
         names.relabel(hash, leaf, tree.leaf());
         tree.splitIfLarge();
         tree.seekLeaf(before, member, length);
@@ -472,14 +488,11 @@ public final class Collection extends CollectionShapes {
         if (entry == 0) {
             return false;
         }
-        int code = form.nameCode(entry);
-        long bytes = coded;
         reserveLog(length);
         int offset = (int) (entry - space.base());
-        double score = kind.scoreBytes > 0 ? score(entry) : 0;
         space.own();
         if (isLarge) {
-            ownMember(score, bytes, code);
+            offset = ownMember(entry);
         }
         // The name may lie in the entry, and a packed collection may have moved.
         long current = isLarge || entry == space.base() + offset ? name : name(space.base() + offset);
@@ -489,7 +502,7 @@ public final class Collection extends CollectionShapes {
             log.remove(current, length); // nothing fails from here on
         }
         if (isLarge) {
-            removeFromTree(score, bytes, code);
+            removeFromTree(offset);
         } else {
             splice(offset, form.size(space.base() + offset), 0);
         }
@@ -568,6 +581,7 @@ public final class Collection extends CollectionShapes {
         long last = kind == Kind.STREAM ? entry(from + entries - 1) : 0;
         noteName(last == 0 ? 0 : name(last), last == 0 ? 0 : nameLength(last));
         reserveLog(0);
+        int offset = knownOffset(from);
         space.own();
         forgetPositions();
         int before = count;
@@ -575,7 +589,7 @@ public final class Collection extends CollectionShapes {
             if (entries == count) {
                 clear();
             } else if (isLarge) {
-                cutTree(from, entries);
+                cutTree(from, entries, offset);
             } else {
                 int start = packedOffset(from);
                 splice(start, packedOffset(from + entries) - start, 0);

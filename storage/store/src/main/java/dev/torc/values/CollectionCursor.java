@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 public abstract class CollectionCursor {
     private static final long HASH_BITS = 0xFFFFFFFFL;
 
-    private static final int SCRATCH_BYTES = 32;
+    static final int SCRATCH_BYTES = 128;
 
     final Space space;
     final Sizes sizes;
@@ -36,7 +36,7 @@ public abstract class CollectionCursor {
 
     private long hiddenUpTo;
 
-    /** Memory for the binary form of one number and for the digits of another. */
+    /** Memory for the binary form of one number and the digits of another, or for a short value. */
     private NativeBuffer scratch = NativeBuffer.EMPTY;
 
     /** Address of the bytes that {@link #code} has encoded. */
@@ -171,7 +171,7 @@ public abstract class CollectionCursor {
         return form.nameCode(entry) < 0;
     }
 
-    private long scratch() {
+    final long scratch() {
         if (scratch.size() == 0) {
             scratch = NativeBuffer.automatic(SCRATCH_BYTES);
         }
@@ -243,6 +243,15 @@ public abstract class CollectionCursor {
             seen++;
         }
         return seenAt;
+    }
+
+    /** Returns an entry's offset in its block if that is known without a walk, or else -1. */
+    final int knownOffset(int position) {
+        int i = position - blockFirst;
+        if (i < 0 || i >= blockCount) {
+            return -1;
+        }
+        return hasOffsets ? offsets[i] : i == seen ? (int) (seenAt - block) : -1;
     }
 
     private void openBlock(int position) {
@@ -498,11 +507,10 @@ public abstract class CollectionCursor {
      * Returns how many entries of a sorted set have a score below {@code score}, or equal to it if {@code inclusive}.
      */
     public final int countBelow(double score, boolean inclusive) {
-        int below = 0;
         if (isLarge) {
-            tree.seekKey(EntryTree.key(score), inclusive);
-            below = tree.first();
+            return tree.countBelow(score, inclusive);
         }
+        int below = 0;
         while (below < count) {
             double own = score(entry(below));
             if (own > score || own == score && !inclusive) {

@@ -4,6 +4,7 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleBinaryOperator;
 
 /**
  * Makes room for entries in a collection's two shapes, the packed block and the trees, and changes one shape into the
@@ -112,37 +113,38 @@ public abstract class CollectionShapes extends CollectionCursor {
         tree.balance();
     }
 
-    /** Prepares {@link #removeFromTree}, so that it needs no memory. */
-    void ownMember(double score, long name, int code) {
-        if (kind.isScored()) {
-            names.own(tree.hash(name, code));
-            tree.seek(score, name, code);
+    /**
+     * Prepares {@link #removeFromTree} for an entry that was just found, so that it needs no memory. Returns the
+     * entry's offset in its leaf, which becomes the current one.
+     */
+    int ownMember(long entry) {
+        if (kind.isScored()) { // otherwise the search has led to the entry's leaf already
+            names.own(tree.nameHash(entry));
+            tree.seekLeaf(score(entry), form.name(entry), form.nameCode(entry));
         }
-        tree.own(); // without scores, find has led to the entry's leaf already
+        int offset = (int) (entry - tree.start());
+        tree.own();
+        return offset;
     }
 
-    void removeFromTree(double score, long name, int code) {
-        int offset;
-        if (kind == Kind.STREAM) {
-            offset = tree.offsetOfSought();
-        } else if (kind.isScored()) {
-            tree.seek(score, name, code);
-            names.remove(tree.hash(name, code), tree.leaf());
-            offset = tree.offsetOfSought();
-        } else {
-            offset = (int) (tree.findName(name, code) - tree.start());
+    /** Removes the entry at an offset of the current leaf. */
+    void removeFromTree(int offset) {
+        long entry = tree.start() + offset;
+        if (kind.isScored()) {
+            names.remove(tree.nameHash(entry), tree.leaf());
         }
-        tree.splice(offset, form.size(tree.start() + offset), 0, -1);
+        tree.splice(offset, form.size(entry), 0, -1);
         tree.balance();
     }
 
-    void cutTree(int from, int entries) {
+    /** @param offset the first entry's offset in its leaf, or -1 if that is unknown */
+    void cutTree(int from, int entries, int offset) {
         int left = entries;
         while (left > 0) {
             int index = from - tree.seekPosition(from, count);
             int n = Math.min(left, tree.count() - index);
-            int start = tree.offsetOf(index);
-            int end = tree.offsetOf(index + n);
+            int start = left == entries && offset >= 0 ? offset : tree.offsetOf(index);
+            int end = tree.offsetOf(index + n, index, start);
             tree.own();
             if (kind.isScored()) {
                 tree.forgetNames(start, n);
@@ -231,15 +233,25 @@ public abstract class CollectionShapes extends CollectionCursor {
     }
 
     void enlarge(int seed) {
-        enlarge(seed, this::plantAll);
+        enlarge(seed, () -> plantAll(TreeLoader.LAST_SCORE));
     }
 
-    private void plantAll() {
+    /** Builds the trees from packed entries that may be in any order, and may repeat names. */
+    void enlargeUnsorted(DoubleBinaryOperator merge) {
+        enlarge(seed, () -> plantAll(merge));
+    }
+
+    private void plantAll(DoubleBinaryOperator merge) {
         long at = space.base() + CollectionHead.PACKED;
-        for (int i = 0; i < count; i++) {
-            plant(at);
+        int loaded = TreeLoader.canLoad(kind) ? Math.min(count, TreeLoader.ENTRIES_MAX) : 0;
+        int duplicates = loaded - new TreeLoader(this, at).load(loaded, merge);
+        for (int i = 0; loaded < count && i < count; i++) {
+            if (i >= loaded) {
+                plant(at);
+            }
             at += form.size(at);
         }
+        count -= duplicates;
     }
 
     private void enlarge(int seed, Runnable fillTree) {

@@ -68,11 +68,8 @@ final class EntryTree extends Tree {
 
     /** Maps a name's first eight bytes to a key with the same order. */
     private static long key(long name, int length) {
-        long key = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            key = key << 8 | (i < length ? Memory.getUnsignedByte(name + i) : 0);
-        }
-        return key ^ Long.MIN_VALUE;
+        int bytes = Math.min(length, Long.BYTES);
+        return Bytes.bigEndian(name, bytes) << Byte.SIZE * (Long.BYTES - bytes) ^ Long.MIN_VALUE;
     }
 
     /** Maps the time and the name of a hash's field to a key with the order of fields. */
@@ -153,22 +150,76 @@ final class EntryTree extends Tree {
     /** Finds the leaf and the place in it where an entry of a sorted set or stream is or belongs. */
     void seek(double score, long name, int length) {
         seekLeaf(score, name, length);
-        long node = node();
-        int entries = Nodes.entries(node);
-        long at = node + Nodes.HEADER;
-        int index = 0;
-        if (kind == Kind.SORTED_SET) { // the score alone decides about most entries
-            while (index < entries && form.score(at) < score) {
-                at = Strings.end(at + Long.BYTES);
-                index++;
-            }
-        }
+        long start = start();
+        int entries = count();
+        long at = kind == Kind.STREAM ? skipRows(start, entries) : skipScores(start, entries, score, false);
+        int index = soughtIndex;
         while (index < entries && compareToSought(at) < 0) {
             at += form.size(at);
             index++;
         }
         soughtIndex = index;
-        soughtOffset = (int) (at - node - Nodes.HEADER);
+        soughtOffset = (int) (at - start);
+    }
+
+    /** Returns how many entries have a score below {@code score}, or equal to it if {@code inclusive}. */
+    int countBelow(double score, boolean inclusive) {
+        seekKey(key(score), inclusive);
+        skipScores(start(), count(), score, inclusive);
+        return first() + soughtIndex;
+    }
+
+    /** Returns the address behind a leaf's entries with lower scores, and leaves their number in soughtIndex. */
+    private long skipScores(long start, int entries, double score, boolean inclusive) {
+        double most = inclusive ? score : Math.nextDown(score);
+        boolean hasValue = form.hasValue();
+        boolean skipsNone = !inclusive && score == Double.NEGATIVE_INFINITY;
+        long at = start;
+        int index = 0;
+        while (index < entries && !skipsNone && Double.longBitsToDouble(Memory.getLong(at)) <= most) {
+            at = Strings.end(at + Long.BYTES);
+            at = hasValue ? Strings.end(at) : at;
+            index++;
+        }
+        soughtIndex = index;
+        return at;
+    }
+
+    /**
+     * Like {@link #skipScores}, for the rows of a stream that have a lower key than the sought one. It steps by the
+     * lengths that it expects, like {@link BlockSearch}.
+     */
+    private long skipRows(long start, int entries) {
+        long at = start;
+        int index = 0;
+        int nameLength = -1;
+        int keyBytes = 0;
+        int valueLength = 0;
+        for (; index < entries; index++) {
+            int first = Memory.getUnsignedByte(at);
+            if (first != nameLength) {
+                if (first == 0 || !Strings.isLength(first)) {
+                    break;
+                }
+                nameLength = first;
+                keyBytes = Math.min(first, Long.BYTES);
+            }
+            // The word ends with the key's bytes. It may begin before the first entry, in the node's header.
+            long word = Long.reverseBytes(Memory.peekLong(at + 1 + keyBytes - Long.BYTES));
+            if ((word << Byte.SIZE * (Long.BYTES - keyBytes) ^ Long.MIN_VALUE) >= soughtKey) {
+                break;
+            }
+            at += 1 + nameLength;
+            first = Memory.getUnsignedByte(at);
+            if (first == valueLength) {
+                at += 1 + valueLength;
+            } else {
+                valueLength = Strings.isLength(first) ? first : 0;
+                at = Strings.end(at);
+            }
+        }
+        soughtIndex = index;
+        return at;
     }
 
     private int compareToSought(long entry) {
@@ -199,12 +250,20 @@ final class EntryTree extends Tree {
 
     /** Returns the offset in bytes of the entry at an index of the leaf. The number of entries gives the end. */
     int offsetOf(int index) {
-        long start = start();
-        long at = start;
-        for (int i = 0; i < index; i++) {
+        return offsetOf(index, 0, 0);
+    }
+
+    /** Like {@link #offsetOf(int)}, but walks from an earlier entry whose index and offset are known. */
+    int offsetOf(int index, int knownIndex, int knownOffset) {
+        long node = node();
+        if (index == Nodes.entries(node)) {
+            return length(node);
+        }
+        long at = start(node) + knownOffset;
+        for (int i = knownIndex; i < index; i++) {
             at += form.size(at);
         }
-        return (int) (at - start);
+        return (int) (at - start(node));
     }
 
     /** Removes the names of some members from the tree of names, before the members leave the leaf. */

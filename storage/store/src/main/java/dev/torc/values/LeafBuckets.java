@@ -21,7 +21,8 @@ final class LeafBuckets {
     /** Size in bytes of a table. */
     static final int BYTES = 16;
 
-    private static final int BUCKETS = BYTES / Short.BYTES;
+    static final int BUCKETS = BYTES / Short.BYTES;
+
     private static final int LENGTH_MAX = 0xFFFF;
 
     /** A one in each of the four ends that a word holds. */
@@ -101,15 +102,24 @@ final class LeafBuckets {
         }
     }
 
+    /**
+     * Copies an entry into a leaf whose table is complete.
+     *
+     * @param filled the bytes that each bucket has received so far
+     */
+    static void place(long table, int length, int[] filled, long hash, long entry, int size) {
+        int bucket = isInOrder(table, length) ? bucket(hash) : 0;
+        Memory.copy(entry, table + BYTES + startOf(table, bucket) + filled[bucket], size);
+        filled[bucket] += size;
+    }
+
     private static void sort(Tree tree, long table, int length) {
         int[] filled = new int[BUCKETS];
         try (NativeBuffer copy = NativeBuffer.confined(length)) {
             Memory.copy(table + BYTES, copy.address(), length);
             for (long at = copy.address(); at < copy.address() + length; ) {
-                int bucket = bucket(tree.key(at));
                 int size = tree.size(at);
-                Memory.copy(at, table + BYTES + startOf(table, bucket) + filled[bucket], size);
-                filled[bucket] += size;
+                place(table, length, filled, tree.key(at), at, size);
                 at += size;
             }
         }

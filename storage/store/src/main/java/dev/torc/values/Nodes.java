@@ -254,6 +254,15 @@ public final class Nodes {
         heap.free(node, Heap.STRUCTURES);
     }
 
+    /** Returns temporary memory, which must be freed before the heap's lock is released. */
+    long allocateScratch(long size) {
+        return heap.allocate(size, Heap.OTHER);
+    }
+
+    void freeScratch(long address) {
+        heap.free(address, Heap.OTHER);
+    }
+
     // ---- views
 
     /**

@@ -58,6 +58,7 @@ abstract class Tree extends TreeCursor {
     void create(Nodes of) {
         nodes = of;
         view = Nodes.LIVE;
+        forgetLeaf();
         nodeBytes = 0;
         entryBytes = 0;
         int leaf = newLeaf(0);
@@ -277,6 +278,7 @@ abstract class Tree extends TreeCursor {
     // ---- dividing
 
     private void split() {
+        forgetLeaf();
         makeRoomAbove();
         int left = path[height];
         int used = length(nodes.address(left));
@@ -492,6 +494,7 @@ abstract class Tree extends TreeCursor {
         if (total > leafBytes * 3 / 4) {
             return;
         }
+        forgetLeaf();
         long to = grow(left, tableBytes + total);
         moving(start(from), moved, right, left);
         Memory.copy(start(from), start(to) + leftUsed, total - leftUsed);
@@ -502,6 +505,7 @@ abstract class Tree extends TreeCursor {
     }
 
     private void removeLeaf() {
+        forgetLeaf();
         int level = height - 1;
         while (level >= 0 && Nodes.entries(nodes.address(path[level])) == 1) {
             level--;

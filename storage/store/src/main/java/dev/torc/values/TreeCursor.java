@@ -38,7 +38,10 @@ abstract class TreeCursor {
     final int[] slots = new int[HEIGHT_MAX];
     private long leafKey;
 
-    /** The node that {@link #seekHash} has reached covers the hashes from this one to before {@link #hashesEnd}. */
+    /**
+     * The leaf that {@link #seekHash} has reached covers the hashes from this one to before {@link #hashesEnd}. The
+     * range is empty once the path leads elsewhere.
+     */
     private long hashesStart;
 
     private long hashesEnd;
@@ -53,6 +56,7 @@ abstract class TreeCursor {
     void open(Nodes of, int inView, long header) {
         nodes = of;
         view = inView;
+        forgetLeaf();
         root = root(header);
         height = height(header);
         nodeBytes = Memory.getLong(header + 8);
@@ -134,6 +138,7 @@ abstract class TreeCursor {
     }
 
     private int enter(int level, int number, long node, int slot) {
+        forgetLeaf();
         path[level] = number;
         slots[level] = slot;
         return InnerNode.child(node, slot);
@@ -151,27 +156,41 @@ abstract class TreeCursor {
 
     /** Seeks the leaf for a hash of 32 bits. Hashes are spread evenly, so a hash tells about where its child is. */
     void seekHash(long hash) {
-        hashesStart = 0;
-        hashesEnd = HASHES;
+        if (hash >= hashesStart && hash < hashesEnd) { // usual when a command walks one set and searches another
+            return;
+        }
+        long start = 0;
+        long end = HASHES;
         int number = root;
         for (int level = 0; level < height; level++) {
             long node = address(number);
             int children = Nodes.entries(node);
-            int slot = InnerNode.slotNear(node, children, guess(hash, children), hash);
+            int slot = InnerNode.slotNear(node, children, guess(hash, children, start, end), hash);
             if (slot > 0) {
-                hashesStart = InnerNode.key(node, slot);
+                start = InnerNode.key(node, slot);
             }
             if (slot + 1 < children) {
-                hashesEnd = InnerNode.key(node, slot + 1);
+                end = InnerNode.key(node, slot + 1);
             }
             number = enter(level, number, node, slot);
         }
         path[height] = number;
+        hashesStart = start;
+        hashesEnd = end;
+    }
+
+    /** Must be called when the path no longer leads to the leaf that was sought. */
+    final void forgetLeaf() {
+        hashesEnd = 0;
     }
 
     /** Returns the likely index of a hash among the sorted entries of the node that {@link #seekHash} has reached. */
     final int guess(long hash, int entries) {
-        return (int) ((hash - hashesStart) * entries / (hashesEnd - hashesStart));
+        return guess(hash, entries, hashesStart, hashesEnd);
+    }
+
+    private static int guess(long hash, int entries, long start, long end) {
+        return (int) ((hash - start) * entries / (end - start));
     }
 
     /**

@@ -33,15 +33,18 @@ class CollectionBuilderTest {
                 built.open(kind, null);
                 added.open(kind, null);
                 builder.begin();
-                fill(builder, added, random.nextInt(round % 10 == 0 ? 700 : 20));
+                int duplicates = fill(builder, added, random.nextInt(round % 10 == 0 ? 700 : 20));
                 builder.end().check();
+                assertThat(builder.duplicates()).isEqualTo(duplicates);
                 assertThat(entries(built)).as("seed 1, round %d", round).isEqualTo(entries(added));
                 assertThat(builder.exceeds(limits)).isEqualTo(added.exceeds(limits));
             }
         }
     }
 
-    private void fill(CollectionBuilder builder, Collection added, int entries) {
+    /** Returns how many entries have repeated a name. */
+    private int fill(CollectionBuilder builder, Collection added, int entries) {
+        int duplicates = 0;
         int disorder = random.nextBoolean() ? 10 : 2000;
         int texts = random.nextInt(3);
         long step = 1L << random.nextInt(50);
@@ -53,10 +56,11 @@ class CollectionBuilderTest {
             try (NativeBuffer bytes = NativeBuffer.copyOf(name + value)) {
                 long at = bytes.address();
                 int length = name.length();
-                assertThat(builder.add(at, length, score, at + length, value.length()))
-                        .isEqualTo(added.addEntry(at, length, score, at + length, value.length()));
+                builder.add(at, length, score, at + length, value.length());
+                duplicates += added.addEntry(at, length, score, at + length, value.length()) ? 0 : 1;
             }
         }
+        return duplicates;
     }
 
     private static List<String> entries(Collection of) {
@@ -66,6 +70,9 @@ class CollectionBuilderTest {
             entries.add(Arrays.toString(of.nameToArray(entry))
                     + (of.kind().isScored() ? of.score(entry) : 0)
                     + (of.kind().hasValue() ? Arrays.toString(of.valueToArray(entry)) : ""));
+        }
+        if (of.isLarge() && !of.kind().isOrdered) {
+            entries.sort(null); // a leaf's order depends on how it was filled
         }
         return entries;
     }

@@ -99,7 +99,7 @@ class ExpiringHashModelTest {
             }
             case 3 -> {
                 if (before != null) {
-                    hash.expireAt(field.address(), field.length(), time);
+                    hash.expireAt(hash.find(field.address(), field.length()), field.address(), field.length(), time);
                     model.put(name, new Field(before.value(), time));
                 }
             }

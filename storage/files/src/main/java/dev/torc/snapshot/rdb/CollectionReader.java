@@ -12,6 +12,7 @@ import dev.torc.values.Collection;
 import dev.torc.values.CollectionBuilder;
 import dev.torc.values.Kind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds collections from the values that an {@link RdbReader} has found, in all forms that Redis 2.6 to 8.10 and
@@ -26,7 +27,10 @@ public final class CollectionReader implements AutoCloseable {
     private final Scratch names;
     private final Scratch values;
     private final Scratch shared;
-    private final StreamReader streams;
+    private final PageHeap pages;
+
+    /** Null until the first stream, because it takes longer to create than a small value takes to read. */
+    private @Nullable StreamReader streams;
 
     /** @param buffer the caller's buffer, in which collections are built */
     public CollectionReader(PageHeap pages, CollectionBuffer buffer) {
@@ -35,7 +39,7 @@ public final class CollectionReader implements AutoCloseable {
         this.names = new Scratch(pages);
         this.values = new Scratch(pages);
         this.shared = new Scratch(pages);
-        this.streams = new StreamReader(pages);
+        this.pages = pages;
     }
 
     /**
@@ -54,6 +58,7 @@ public final class CollectionReader implements AutoCloseable {
         try {
             read(from, to);
             builder.end();
+            require(builder.duplicates() == 0);
         } catch (RdbFormatException e) {
             if (e.isUnsupported()) {
                 throw e;
@@ -87,7 +92,7 @@ public final class CollectionReader implements AutoCloseable {
                 }
             }
             case Rdb.TYPE_STREAM, Rdb.TYPE_STREAM_2, Rdb.TYPE_STREAM_3, Rdb.TYPE_STREAM_4, Rdb.TYPE_STREAM_5 ->
-                streams.read(from, to);
+                streams().read(from, to);
             case Rdb.TYPE_HASH_ZIPMAP -> fill(to, open(PackedStrings.Form.ZIPMAP, from));
             case Rdb.TYPE_SET_INTSET -> fill(to, open(PackedStrings.Form.INTSET, from));
             case Rdb.TYPE_LIST_ZIPLIST, Rdb.TYPE_HASH_ZIPLIST, Rdb.TYPE_SORTED_SET_ZIPLIST ->
@@ -102,13 +107,20 @@ public final class CollectionReader implements AutoCloseable {
             case Rdb.TYPE_HASH_NAMED, Rdb.TYPE_HASH_SHARED -> {
                 for (byte[] name : from.templates().names(from)) {
                     from.string(second, Record.VALUE_MAX);
-                    require(builder.add(shared.copyOf(name), name.length, 0, second.decoded(values), second.length()));
+                    builder.add(shared.copyOf(name), name.length, 0, second.decoded(values), second.length());
                 }
             }
             case Rdb.TYPE_HASH_LISTPACK, Rdb.TYPE_SET_LISTPACK, Rdb.TYPE_SORTED_SET_LISTPACK ->
                 fill(to, open(PackedStrings.Form.LISTPACK, from));
             default -> elements(from, to);
         }
+    }
+
+    private StreamReader streams() {
+        if (streams == null) {
+            streams = new StreamReader(pages);
+        }
+        return streams;
     }
 
     private PackedStrings open(PackedStrings.Form form, RdbReader from) {
@@ -126,7 +138,7 @@ public final class CollectionReader implements AutoCloseable {
             }
             double score = to.kind().isScored() ? requireNumber(from.score()) : 0;
             long value = hasValue ? second.decoded(values) : 0;
-            require(builder.add(name, string.length(), score, value, second.length()));
+            builder.add(name, string.length(), score, value, second.length());
         }
     }
 
@@ -140,7 +152,8 @@ public final class CollectionReader implements AutoCloseable {
             require(all.next());
         }
         for (byte[] name : fields) {
-            require(all.next() && builder.add(shared.copyOf(name), name.length, 0, all.address(), all.length()));
+            require(all.next());
+            builder.add(shared.copyOf(name), name.length, 0, all.address(), all.length());
         }
         require(!all.next());
     }
@@ -183,7 +196,7 @@ public final class CollectionReader implements AutoCloseable {
                 require(from.next());
             }
             double score = to.kind().isScored() ? requireNumber(ScoreText.parse(from.address(), from.length())) : 0;
-            require(builder.add(name, length, score, from.address(), from.length()));
+            builder.add(name, length, score, from.address(), from.length());
         }
     }
 
@@ -197,6 +210,8 @@ public final class CollectionReader implements AutoCloseable {
         names.close();
         values.close();
         shared.close();
-        streams.close();
+        if (streams != null) {
+            streams.close();
+        }
     }
 }

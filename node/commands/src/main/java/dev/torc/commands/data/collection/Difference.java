@@ -1,6 +1,7 @@
 package dev.torc.commands.data.collection;
 
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionBuilder;
 import dev.torc.values.CollectionCursor;
 
 /**
@@ -30,8 +31,8 @@ public final class Difference {
         return members;
     }
 
-    /** @param add adds an entry of the first set to {@code result}, which is empty at first */
-    public static void collect(Collection[] sets, Collection result, CollectionCursor.Visitor add) {
+    /** @param add adds an entry of the first set to {@code builder}, which is empty at first */
+    public static void collect(Collection[] sets, CollectionBuilder builder, CollectionCursor.Visitor add) {
         boolean removes = work(sets) < searches(sets);
         Collection first = sets[0];
         for (int i = first.next(0); i >= 0; i = first.next(i + 1)) {
@@ -40,6 +41,7 @@ public final class Difference {
                 add.visit(entry);
             }
         }
+        Collection result = builder.end();
         for (int k = 1; removes && k < sets.length && !result.isEmpty(); k++) {
             Collection other = sets[k];
             for (int i = other.next(0); i >= 0; i = other.next(i + 1)) {

@@ -174,11 +174,12 @@ final class GeoSearch {
 
     private void store(List<Place> places) {
         CollectionBuffer result = call.newCollection();
-        Collection to = result.begin(Record.SORTED_SET);
+        result.begin(Record.SORTED_SET);
         for (Place place : places) {
             double score = storesDistance ? place.distance / area.unit().meters : set.score(place.entry);
-            to.put(set.name(place.entry), set.nameLength(place.entry), score);
+            result.builder().add(set, place.entry, score);
         }
+        result.builder().end();
         Stores.store(call, store, result);
     }
 

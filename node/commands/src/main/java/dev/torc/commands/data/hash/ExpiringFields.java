@@ -31,6 +31,18 @@ final class ExpiringFields {
     }
 
     /**
+     * Sets the expiry time of the field in argument {@code i}, and returns what {@link #of} does.
+     *
+     * @param entry the field's entry in {@code hash}
+     */
+    static Collection expireAt(Call call, Collection hash, long entry, int i, double expireAtMs) {
+        Collection expiring = of(call, hash);
+        long found = hash.kind() == Kind.EXPIRING_HASH ? entry : expiring.find(call.address(i), call.length(i));
+        expiring.expireAt(found, call.address(i), call.length(i), expireAtMs);
+        return expiring;
+    }
+
+    /**
      * Makes a copy the key's value; what was changed in place is already there.
      *
      * @param opened the hash that the command has opened

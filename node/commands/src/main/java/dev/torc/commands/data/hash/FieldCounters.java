@@ -26,7 +26,7 @@ final class FieldCounters {
         if (((before ^ after) & (by ^ after)) < 0) {
             throw new CommandException(Errors.OVERFLOW);
         }
-        hash.update(call.address(2), call.length(2), call.scratch(), Numbers.putLong(call.scratch(), after));
+        hash.update(entry, call.address(2), call.length(2), call.scratch(), Numbers.putLong(call.scratch(), after));
         call.reply().integer(after);
         if (isNew) {
             Origins.builtHash(call);
@@ -52,7 +52,7 @@ final class FieldCounters {
         }
         byte[] text = after.toBytes();
         Memory.copy(text, 0, call.scratch(), text.length);
-        hash.update(call.address(2), call.length(2), call.scratch(), text.length);
+        hash.update(entry, call.address(2), call.length(2), call.scratch(), text.length);
         call.reply().bulk(text);
         if (isNew) {
             Origins.builtHash(call);

@@ -44,8 +44,7 @@ final class FieldExpiry {
                 if (deletes) {
                     hash.remove(call.address(i), call.length(i));
                 } else {
-                    hash = ExpiringFields.of(call, hash);
-                    hash.expireAt(call.address(i), call.length(i), expireAtMs);
+                    hash = ExpiringFields.expireAt(call, hash, entry, i, expireAtMs);
                 }
                 call.reply().integer(deletes ? 2 : 1);
             }
@@ -80,7 +79,7 @@ final class FieldExpiry {
             if (entry == 0 || ExpiringFields.expireAtMs(hash, entry) == Record.NEVER) {
                 call.reply().integer(entry == 0 ? MISSING : WITHOUT_TIME);
             } else {
-                hash.expireAt(call.address(i), call.length(i), Kind.NEVER);
+                hash.expireAt(entry, call.address(i), call.length(i), Kind.NEVER);
                 changed = true;
                 fields.add(call, i);
                 call.reply().integer(1);

@@ -27,18 +27,18 @@ final class FieldsWithExpiry {
         ChangedFields fields = ChangedFields.of(call);
         call.reply().array(options.count);
         for (int i = options.first; i < options.first + options.count; i++) {
-            HashCommands.replyValue(call, hash, i);
             long entry = hash.find(call.address(i), call.length(i));
             if (entry == 0) {
+                call.reply().nullValue();
                 continue;
             }
+            call.reply().bulk(hash.value(entry), hash.valueLength(entry));
             if (deletes) {
                 hash.remove(call.address(i), call.length(i));
                 changed++;
                 fields.add(call, i);
             } else if (hasTime || options.keeps && ExpiringFields.expireAtMs(hash, entry) != Record.NEVER) {
-                hash = ExpiringFields.of(call, hash);
-                hash.expireAt(call.address(i), call.length(i), hasTime ? options.expireAtMs : Kind.NEVER);
+                hash = ExpiringFields.expireAt(call, hash, entry, i, hasTime ? options.expireAtMs : Kind.NEVER);
                 changed++;
                 fields.add(call, i);
             }

@@ -12,6 +12,7 @@ import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionBuilder;
 import java.util.Arrays;
 
 /** Intersections, unions and differences of sets. A missing key is an empty set. */
@@ -80,20 +81,24 @@ final class SetOperations {
 
     private static CollectionBuffer result(Call call, Operation operation, Collection[] sets) {
         CollectionBuffer buffer = call.newCollection();
-        Collection result = buffer.begin(Record.SET);
+        buffer.begin(Record.SET);
+        CollectionBuilder result = buffer.builder();
         switch (operation) {
-            case INTERSECTION -> intersect(sets, (set, entry) -> result.add(set.name(entry), set.nameLength(entry)));
+            case INTERSECTION ->
+                intersect(sets, (set, entry) -> {
+                    result.add(set, entry, 0);
+                    return true;
+                });
             case UNION -> {
                 for (Collection set : sets) {
                     for (int i = set.next(0); i >= 0; i = set.next(i + 1)) {
-                        long entry = set.entry(i);
-                        result.add(set.name(entry), set.nameLength(entry));
+                        result.add(set, set.entry(i), 0);
                     }
                 }
             }
-            case DIFFERENCE ->
-                Difference.collect(sets, result, entry -> result.add(sets[0].name(entry), sets[0].nameLength(entry)));
+            case DIFFERENCE -> Difference.collect(sets, result, entry -> result.add(sets[0], entry, 0));
         }
+        result.end();
         return buffer;
     }
 

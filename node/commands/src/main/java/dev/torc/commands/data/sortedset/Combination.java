@@ -12,6 +12,7 @@ import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
+import dev.torc.values.CollectionBuilder;
 import dev.torc.values.Kind;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -181,8 +182,9 @@ final class Combination {
     private CollectionBuffer result(Collection[] sets) {
         use(sets);
         CollectionBuffer buffer = call.newCollection();
-        Collection to = buffer.begin(Record.SORTED_SET);
-        collect(to);
+        buffer.begin(Record.SORTED_SET);
+        collect(buffer.builder());
+        Collection to = buffer.builder().end();
         if (numkeys == 2) {
             storeNoNegativeZeros(to);
         }
@@ -196,34 +198,26 @@ final class Combination {
         }
     }
 
-    private void collect(Collection to) {
+    private void collect(CollectionBuilder to) {
         switch (operation) {
             case UNION -> {
+                to.mergeScores(aggregate::of);
                 for (Input input : inputs) {
                     Collection set = input.set;
                     for (int i = set.next(0); i >= 0; i = set.next(i + 1)) {
                         long entry = set.entry(i);
-                        double score = orZero(score(input, entry));
-                        long found = to.find(set.name(entry), set.nameLength(entry));
-                        to.putFound(
-                                found,
-                                set.name(entry),
-                                set.nameLength(entry),
-                                found == 0 ? score : aggregate.of(to.score(found), score));
+                        to.add(set, entry, orZero(score(input, entry)));
                     }
                 }
             }
             case INTERSECTION -> intersect(to);
-            case DIFFERENCE -> {
-                Collection set = inputs[0].set;
-                Difference.collect(
-                        sets(), to, entry -> to.put(set.name(entry), set.nameLength(entry), score(inputs[0], entry)));
-            }
+            case DIFFERENCE ->
+                Difference.collect(sets(), to, entry -> to.add(inputs[0].set, entry, score(inputs[0], entry)));
         }
     }
 
     /** Returns the number of common members, and adds them to a collection if there is one. */
-    private int intersect(@Nullable Collection to) {
+    private int intersect(@Nullable CollectionBuilder to) {
         Collection least = inputs[0].set;
         int count = 0;
         for (int i = least.next(0); i >= 0; i = least.next(i + 1)) {
@@ -238,7 +232,7 @@ final class Combination {
                 }
             }
             if (common && to != null) {
-                to.put(least.name(entry), least.nameLength(entry), score);
+                to.add(least, entry, score);
             }
             if (common && ++count == limit) {
                 break;

@@ -158,6 +158,12 @@ final class Range {
             }
             return;
         }
+        double score = set.score(set.entry(0));
+        if (score == set.score(set.entry(size - 1))) { // as the commands expect, so the set's own order applies
+            first = call.startsWith(min, '-') ? 0 : countBefore(set, score, min, excludesLeast);
+            last = (call.startsWith(max, '+') ? size : countBefore(set, score, max, !excludesMost)) - 1;
+            return;
+        }
         int high = size;
         while (first < high) {
             int middle = (first + high) >>> 1;
@@ -178,6 +184,12 @@ final class Range {
             }
         }
         last = low - 1;
+    }
+
+    /** Returns how many members come before the name in argument {@code i}, or equal it if {@code inclusive}. */
+    private int countBefore(Collection set, double score, int i, boolean inclusive) {
+        int before = set.rank(score, call.address(i) + 1, call.length(i) - 1);
+        return inclusive && set.contains(call.address(i) + 1, call.length(i) - 1) ? before + 1 : before;
     }
 
     /** Whether the least name comes behind the greatest, so that the range is empty. */

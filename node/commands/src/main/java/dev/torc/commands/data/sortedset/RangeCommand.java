@@ -124,11 +124,13 @@ final class RangeCommand {
 
     private CollectionBuffer result(Collection set, int start, int n) {
         CollectionBuffer result = call.newCollection();
-        Collection to = result.begin(Record.SORTED_SET);
-        for (int i = 0; i < n; i++) {
-            long entry = set.entry(reverse ? start - i : start + i);
-            to.put(set.name(entry), set.nameLength(entry), set.score(entry));
+        result.begin(Record.SORTED_SET);
+        int first = reverse ? start - n + 1 : start;
+        for (int i = first; i < first + n; i++) {
+            long entry = set.entry(i);
+            result.builder().add(set, entry, set.score(entry));
         }
+        result.builder().end();
         return result;
     }
 }
