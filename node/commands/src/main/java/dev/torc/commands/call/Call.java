@@ -48,6 +48,7 @@ public final class Call implements Arguments {
     private static final int FEW_ARGUMENTS = 4;
 
     private static final int QUEUED_ARGUMENTS = 64;
+    private static final int HASHED_ARGUMENTS = 512;
 
     private final ServerState server;
     private final Keyspace keyspace;
@@ -63,6 +64,11 @@ public final class Call implements Arguments {
 
     /** The command for which {@link #keys} were found among the current arguments, or null. */
     private @Nullable CommandSpec keysOf;
+
+    /** Pairs of a {@link #requestNumber} and an argument's hash, which checks, locks and the handler all need. */
+    private final long[] hashes = new long[2 * HASHED_ARGUMENTS];
+
+    private long requestNumber = 1;
 
     private long[] addresses = new long[0];
     private int[] lengths = new int[0];
@@ -115,6 +121,7 @@ public final class Call implements Arguments {
         this.first = first;
         this.count = count;
         this.keysOf = null;
+        this.requestNumber++;
         this.summedBytes = 0;
         this.textLeft = TextTooLongException.TEXT_BYTES_MAX;
     }
@@ -435,7 +442,14 @@ public final class Call implements Arguments {
 
     /** Returns the hash that argument {@code i} has as a key. */
     public long hash(int i) {
-        return keyspace.hasher().hash(address(i), length(i));
+        if (i >= HASHED_ARGUMENTS) {
+            return keyspace.hasher().hash(address(i), length(i));
+        }
+        if (hashes[2 * i] != requestNumber) {
+            hashes[2 * i] = requestNumber;
+            hashes[2 * i + 1] = keyspace.hasher().hash(address(i), length(i));
+        }
+        return hashes[2 * i + 1];
     }
 
     /** Returns the home slot of the key in argument {@code i}. */

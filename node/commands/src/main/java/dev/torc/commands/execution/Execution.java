@@ -605,7 +605,7 @@ final class Execution {
         for (int i = 0; i < keys.count(); i++) {
             long hash = call.hash(keys.position(i));
             locks.add(hash);
-            if (i < KEYS_READ_AHEAD_MAX) {
+            if (i < KEYS_READ_AHEAD_MAX && keys.count() > 1) { // a single key has nothing to overlap with
                 ahead.add(call.db(), hash);
             }
         }

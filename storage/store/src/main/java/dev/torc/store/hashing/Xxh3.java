@@ -1,6 +1,7 @@
 package dev.torc.store.hashing;
 
 import dev.torc.memory.Memory;
+import java.util.stream.IntStream;
 
 /**
  * XXH3 with seed 0 and the default secret. With 64 bits it is the digest that Redis shows of strings, so that clients
@@ -35,6 +36,11 @@ public final class Xxh3 {
     private static final int STRIPE = 64;
     private static final int STRIPES_A_BLOCK = (SECRET_BYTES - STRIPE) / 8;
     private static final int MIDDLE_MAX = 240;
+
+    /** The words of the secret for the last stripe, which do not begin at a multiple of eight bytes. */
+    private static final long[] LAST_SECRET = IntStream.range(0, 8)
+            .mapToLong(i -> secret(SECRET_BYTES - STRIPE - 7 + 8 * i))
+            .toArray();
 
     private Xxh3() {}
 
@@ -165,14 +171,13 @@ public final class Xxh3 {
             PRIME32_3, PRIME64_1, PRIME64_2, PRIME64_3, PRIME64_4, PRIME32_2, PRIME64_5, PRIME32_1,
         };
         int stripes = (length - 1) / STRIPE;
-        for (int i = 0; i < stripes; i++) {
-            int ofBlock = i % STRIPES_A_BLOCK;
-            accumulate(lanes, at + (long) i * STRIPE, 8 * ofBlock);
-            if (ofBlock == STRIPES_A_BLOCK - 1) {
-                scramble(lanes);
-            }
+        int block = 0;
+        for (; block + STRIPES_A_BLOCK <= stripes; block += STRIPES_A_BLOCK) {
+            accumulate(lanes, at + (long) block * STRIPE, STRIPES_A_BLOCK, SECRET);
+            scramble(lanes);
         }
-        accumulate(lanes, at + length - STRIPE, SECRET_BYTES - STRIPE - 7);
+        accumulate(lanes, at + (long) block * STRIPE, stripes - block, SECRET);
+        accumulate(lanes, at + length - STRIPE, 1, LAST_SECRET);
         return lanes;
     }
 
@@ -185,13 +190,25 @@ public final class Xxh3 {
         return avalanche(sum);
     }
 
-    private static void accumulate(long[] lanes, long stripe, int secretAt) {
-        for (int i = 0; i < 8; i++) {
-            long data = Memory.getLong(stripe + 8L * i);
-            long keyed = data ^ secret(secretAt + 8 * i);
-            lanes[i ^ 1] += data;
-            lanes[i] += (keyed & 0xFFFFFFFFL) * (keyed >>> 32);
+    /** Takes two lanes at a time through all stripes, so that their sums stay in registers. */
+    private static void accumulate(long[] lanes, long first, int stripes, long[] secret) {
+        for (int lane = 0; lane < 8; lane += 2) {
+            long even = lanes[lane];
+            long odd = lanes[lane + 1];
+            for (int i = 0; i < stripes; i++) {
+                long at = first + (long) i * STRIPE + 8L * lane;
+                long evenData = Memory.getLong(at);
+                long oddData = Memory.getLong(at + 8);
+                even += oddData + productOfHalves(evenData ^ secret[i + lane]);
+                odd += evenData + productOfHalves(oddData ^ secret[i + lane + 1]);
+            }
+            lanes[lane] = even;
+            lanes[lane + 1] = odd;
         }
+    }
+
+    private static long productOfHalves(long word) {
+        return (word & 0xFFFFFFFFL) * (word >>> 32);
     }
 
     private static void scramble(long[] lanes) {

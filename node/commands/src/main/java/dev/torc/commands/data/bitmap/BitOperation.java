@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
-import dev.torc.memory.NativeBuffer;
+import dev.torc.memory.Scratch;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Origin;
 import dev.torc.store.Record;
@@ -72,13 +72,17 @@ final class BitOperation {
             call.delete(target);
         } else {
             long bytes = (long) longest + Long.BYTES;
-            try (NativeBuffer buffer = NativeBuffer.confined(operation == Operation.ONE ? 2 * bytes : bytes)) {
-                long result = buffer.address();
+            long size = operation == Operation.ONE ? 2 * bytes : bytes;
+            try (Scratch large = new Scratch(call.keyspace().pages())) {
+                long result = size <= Call.SCRATCH_BYTES ? call.scratch() : large.room(size);
                 int folded = records.length - 1;
-                if (operation != Operation.NOT) { // the buffer has zeros after the last string
-                    Memory.copy(call.values().address(records[folded]), result, Record.stringLength(records[folded]));
-                    folded--;
+                int copied = Record.stringLength(records[folded]);
+                if (operation == Operation.NOT) {
+                    copied = longest; // the result's old bytes do not matter
+                } else {
+                    Memory.copy(call.values().address(records[folded--]), result, copied);
                 }
+                Memory.fill(result + copied, size - copied, 0);
                 for (int i = folded; i >= 0; i--) {
                     Operation step = i > 0 && operation.comparesFirst() ? Operation.OR : operation;
                     fold(step, call.values().address(records[i]), Record.stringLength(records[i]), result, longest);
@@ -103,7 +107,7 @@ final class BitOperation {
         }
         for (; at < resultLength; at += Long.BYTES) {
             long word = word(string, length, at);
-            long others = Memory.getLong(result + at);
+            long others = Memory.peekLong(result + at);
             long bits = operation.of(word, others);
             if (operation == Operation.ONE) {
                 long repeated = Memory.getLong(several + at) | word & others;
@@ -123,7 +127,7 @@ final class BitOperation {
         for (int i = 0; i < words; i++) {
             long at = (long) i * Long.BYTES;
             long word = Memory.getLong(string + at);
-            long others = Memory.getLong(result + at);
+            long others = Memory.peekLong(result + at);
             Memory.putLong(result + at, constant ^ (others & ofOthers) ^ (word & (ofWord ^ (others & ofBoth))));
         }
     }

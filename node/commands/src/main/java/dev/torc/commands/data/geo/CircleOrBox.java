@@ -9,9 +9,9 @@ package dev.torc.commands.data.geo;
 record CircleOrBox(double longitude, double latitude, double width, double height, boolean isBox) implements Area {
     @Override
     public double distance(double toLongitude, double toLatitude) {
-        if (isBox
-                && (Earth.distance(toLongitude, toLatitude, longitude, toLatitude) > width
-                        || Earth.northward(toLatitude, latitude) > height)) {
+        // The latitude alone needs no trigonometry. For a circle it is only a lower bound, which may round differently.
+        if (Earth.northward(toLatitude, latitude) > (isBox ? height : width + 1)
+                || isBox && Earth.distance(toLongitude, toLatitude, longitude, toLatitude) > width) {
             return OUTSIDE;
         }
         double distance = Earth.distance(longitude, latitude, toLongitude, toLatitude);

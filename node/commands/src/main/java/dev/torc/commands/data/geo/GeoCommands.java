@@ -3,6 +3,7 @@ package dev.torc.commands.data.geo;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.Partition.Access;
@@ -81,7 +82,7 @@ public final class GeoCommands {
             double score = Cell.of(longitude, latitude, Cell.STEPS).firstScore();
             long entry = set.find(call.address(i + 2), call.length(i + 2));
             if (entry == 0 ? !onlyOld : !onlyNew && set.score(entry) != score) {
-                set.put(call.address(i + 2), call.length(i + 2), score);
+                set.putFound(entry, call.address(i + 2), call.length(i + 2), score);
                 added += entry == 0 ? 1 : 0;
                 changed++;
             }
@@ -102,17 +103,17 @@ public final class GeoCommands {
     }
 
     private static void hashes(Call call) {
-        forMembers(call, false, cell -> call.reply().bulk(geohash(cell)));
+        forMembers(call, false, cell -> replyGeohash(call, cell));
     }
 
-    /** Returns the standard geohash. Its grid reaches the poles, unlike that of {@link Cell}. */
-    private static String geohash(Cell cell) {
+    /** Replies with the standard geohash. Its grid reaches the poles, unlike that of {@link Cell}. */
+    private static void replyGeohash(Call call, Cell cell) {
         long hash = Cell.of(cell.longitude(), cell.latitude(), POLE, Cell.STEPS).firstScore();
-        StringBuilder text = new StringBuilder(GEOHASH_LENGTH);
         for (int i = 1; i < GEOHASH_LENGTH; i++) {
-            text.append(DIGITS.charAt((int) (hash >>> 2 * Cell.STEPS - 5 * i) & 31));
+            Memory.putByte(call.scratch() + i - 1, DIGITS.charAt((int) (hash >>> 2 * Cell.STEPS - 5 * i) & 31));
         }
-        return text.append('0').toString();
+        Memory.putByte(call.scratch() + GEOHASH_LENGTH - 1, '0');
+        call.reply().bulk(call.scratch(), GEOHASH_LENGTH);
     }
 
     /** Replies with an array that has an element for each member among the arguments; null for a missing member. */

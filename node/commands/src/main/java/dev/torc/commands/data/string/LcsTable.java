@@ -87,13 +87,9 @@ final class LcsTable implements AutoCloseable {
         for (long at = 0; at < rowBytes; at += 8) {
             Memory.putLong(row + at, -1);
         }
-        long[] masks = new long[BYTE_VALUES];
+        long[] masks = masks();
         for (int i = 0; i < lengthA; i++) {
-            int value = Memory.getUnsignedByte(a + i);
-            if (masks[value] == 0) {
-                masks[value] = mask(value);
-            }
-            next(row, masks[value], row + rowStep);
+            next(row, masks[Memory.getUnsignedByte(a + i)], row + rowStep);
             row += rowStep;
         }
         return row;
@@ -112,20 +108,27 @@ final class LcsTable implements AutoCloseable {
     }
 
     /**
-     * Returns the bit set of b's positions with a byte. Only bytes that a has are asked for, so all masks together are
-     * no larger than the table.
+     * Returns, for each byte that a has, the address of the bit set of b's positions with that byte. All of them
+     * together are no larger than the table.
      */
-    private long mask(int value) {
-        long mask = allocate(rowBytes + 8);
-        for (int j = 0; j < lengthB; j += 64) {
-            long bits = 0;
-            int n = Math.min(64, lengthB - j);
-            for (int k = 0; k < n; k++) {
-                bits |= Memory.getUnsignedByte(b + j + k) == value ? 1L << k : 0;
-            }
-            Memory.putLong(mask + j / 8, bits);
+    private long[] masks() {
+        long[] masks = new long[BYTE_VALUES];
+        int distinct = 0;
+        for (int i = 0; i < lengthA; i++) {
+            int value = Memory.getUnsignedByte(a + i);
+            masks[value] = masks[value] == 0 ? ++distinct : masks[value];
         }
-        return mask;
+        long first = allocate(distinct * rowBytes + 8);
+        for (int value = 0; value < BYTE_VALUES; value++) {
+            masks[value] = masks[value] == 0 ? 0 : first + (masks[value] - 1) * rowBytes;
+        }
+        for (int j = 0; j < lengthB; j++) {
+            long mask = masks[Memory.getUnsignedByte(b + j)];
+            if (mask != 0) {
+                Memory.putByte(mask + j / 8, Memory.getByte(mask + j / 8) | 1 << j % 8);
+            }
+        }
+        return masks;
     }
 
     private int steps(long row) {

@@ -21,10 +21,9 @@ final class LatencyHistogram {
         long begin = call.reply().beginDeferred();
         int shown = 0;
         for (CommandSpec spec : specs) {
-            Histogram histogram = totals.latencies(spec, Phase.EXECUTION);
-            if (histogram.getTotalCount() > 0) {
+            if (totals.hasLatencies(spec, Phase.EXECUTION)) {
                 call.reply().bulk(spec.fullName());
-                describe(histogram, call.reply());
+                describe(totals.latencies(spec, Phase.EXECUTION), call.reply());
                 shown++;
             }
         }

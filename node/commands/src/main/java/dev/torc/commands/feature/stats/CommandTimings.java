@@ -58,6 +58,10 @@ public final class CommandTimings {
         histogram.recordValueWithCount(Math.clamp(ns, 1, MAX_NS), count);
     }
 
+    public boolean has(Phase phase, int command) {
+        return histograms.get(command * PHASES + phase.ordinal()) != null;
+    }
+
     /** Adds what this loop has recorded. From any thread; a record made meanwhile may be missing. */
     public void addTo(Histogram sum, Phase phase, int command) {
         Histogram histogram = histograms.get(command * PHASES + phase.ordinal());

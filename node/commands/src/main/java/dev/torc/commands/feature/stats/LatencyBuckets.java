@@ -31,11 +31,13 @@ public final class LatencyBuckets {
      */
     public static List<Bucket> of(Histogram latencies) {
         List<Bucket> buckets = new ArrayList<>();
-        long highest = 0;
+        long highest = -1;
+        long calls = 0;
         for (long limit = FIRST_LIMIT_NS; highest < CommandTimings.MAX_NS; limit *= 2) {
+            long lowest = highest + 1;
             highest = limit + limit / PARTS_OF_LIMIT - 1;
             boolean isAll = highest >= latencies.getMaxValue();
-            long calls = isAll ? latencies.getTotalCount() : latencies.getCountBetweenValues(0, highest);
+            calls = isAll ? latencies.getTotalCount() : calls + latencies.getCountBetweenValues(lowest, highest);
             buckets.add(new Bucket(highest / 1000, calls));
         }
         return buckets;

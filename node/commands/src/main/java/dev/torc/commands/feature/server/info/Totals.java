@@ -97,6 +97,11 @@ public final class Totals {
         return overLoops(CommandStats::rejected);
     }
 
+    /** Whether {@link #latencies} has any. That allocates a histogram, and most commands are never used. */
+    public boolean hasLatencies(CommandSpec spec, CommandTimings.Phase phase) {
+        return overLoops(loop -> loop.timings().has(phase, spec.index()) ? 1 : 0) > 0;
+    }
+
     /** Returns a command's latencies in nanoseconds; empty if none was recorded. */
     public Histogram latencies(CommandSpec spec, CommandTimings.Phase phase) {
         Histogram sum = CommandTimings.emptyHistogram();
