@@ -3,6 +3,7 @@ package dev.torc.slots;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.SlotLinks;
+import dev.torc.commands.feature.blocking.WatchGate;
 import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.journal.Journal;
@@ -13,6 +14,7 @@ import dev.torc.links.LinkException;
 import dev.torc.links.Outbox;
 import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.replication.ClusterRole;
+import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
@@ -35,6 +37,8 @@ public final class LeavingSlots implements SlotLinks {
      * be known yet.
      */
     private static final int OUTGOING_MAX = 16;
+
+    private static final long WATCH_POLL_NS = 1_000_000;
 
     /** The stages of a move. */
     public enum Stage {
@@ -60,9 +64,10 @@ public final class LeavingSlots implements SlotLinks {
     private final TorcServer torc;
     private final ServerState server;
     private final Reservations reservations;
+    private final WatchGate watches;
     private final ClusterRole role;
     private final FrozenSlots frozen;
-    private final Consumer<Runnable> later;
+    private final TaskThread later;
     private final Runnable onStage;
     private final Consumer<String> steps;
 
@@ -72,7 +77,7 @@ public final class LeavingSlots implements SlotLinks {
     /** The frozen slots of each move that is about to end, by the move's name. */
     private final Map<String, FrozenSlots.Hold> held = new HashMap<>();
 
-    /** The slots of each move that waits for cross-shard transactions to finish, by the move's name. */
+    /** The slots of each move that waits for transactions to finish, by the move's name. */
     private final Map<String, SlotSet> draining = new HashMap<>();
 
     /** The progress of each move whose target has everything, by the move's name. */
@@ -82,7 +87,6 @@ public final class LeavingSlots implements SlotLinks {
     private boolean leads;
 
     /**
-     * @param later runs tasks on another thread
      * @param onStage run when the stage of a move may have changed
      * @param steps gets the name of each step before it is done
      */
@@ -90,12 +94,13 @@ public final class LeavingSlots implements SlotLinks {
             TorcServer torc,
             ClusterRole role,
             FrozenSlots frozen,
-            Consumer<Runnable> later,
+            TaskThread later,
             Runnable onStage,
             Consumer<String> steps) {
         this.torc = torc;
         this.server = torc.state();
         this.reservations = Reservations.of(server);
+        this.watches = WatchGate.of(server);
         this.role = role;
         this.frozen = frozen;
         this.later = later;
@@ -115,7 +120,7 @@ public final class LeavingSlots implements SlotLinks {
         held.values().forEach(frozen::thaw);
         held.clear();
         draining.clear();
-        reservations.reopen();
+        reopen();
         Maintenance.of(server).note(Maintenance.Cause.MOVE, false);
         sealed.clear();
         outgoing.values().forEach(move -> move.out.cut());
@@ -241,6 +246,11 @@ public final class LeavingSlots implements SlotLinks {
                 Math.max(move.sentBytes, move.totalBytes));
     }
 
+    private void reopen() {
+        reservations.reopen();
+        watches.reopen();
+    }
+
     private synchronized void holdIfDraining(String move) {
         if (draining.get(move) instanceof SlotSet slots) {
             hold(move, slots);
@@ -248,15 +258,19 @@ public final class LeavingSlots implements SlotLinks {
     }
 
     /**
-     * Lets commands on the slots of a move wait, so that the target gets their last changes. Open cross-shard
-     * transactions do not migrate, so they finish first.
+     * Lets commands on the slots of a move wait, so that the target gets their last changes. Watches and open
+     * cross-shard transactions do not migrate, so they finish first.
      */
     public synchronized void hold(String move, SlotSet slots) {
         if (!leads || held.containsKey(move)) {
             return;
         }
         draining.put(move, slots);
-        if (!reservations.close(() -> later.accept(() -> holdIfDraining(move)))) {
+        if (!watches.close()) {
+            later.after(WATCH_POLL_NS, () -> holdIfDraining(move));
+            return;
+        }
+        if (!reservations.close(() -> later.submit(() -> holdIfDraining(move)))) {
             return;
         }
         draining.remove(move);
@@ -266,7 +280,7 @@ public final class LeavingSlots implements SlotLinks {
         FrozenSlots.Hold hold = frozen.freeze(slots);
         held.put(move, hold);
         steps.accept("source-held");
-        later.accept(() -> {
+        later.submit(() -> {
             torc.awaitLoops(); // then all commands that saw the slots unfrozen have ended
             Journal journal = torc.replicationJournal().journal();
             synchronized (this) {
@@ -287,7 +301,7 @@ public final class LeavingSlots implements SlotLinks {
         FrozenSlots.Hold hold = held.remove(move);
         draining.remove(move);
         if (held.isEmpty() && draining.isEmpty()) {
-            reservations.reopen();
+            reopen();
         }
         if (hold != null) {
             steps.accept("source-released");

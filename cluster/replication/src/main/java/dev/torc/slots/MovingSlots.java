@@ -105,7 +105,7 @@ public final class MovingSlots implements AutoCloseable {
                 task -> Thread.ofPlatform().name("torc-slots-fetch").daemon().unstarted(task));
         this.control = new TaskThread("torc-slots", server.log());
         this.frozen = new FrozenSlots(view, control);
-        this.leaving = new LeavingSlots(torc, role, frozen, control::submit, onStage, steps);
+        this.leaving = new LeavingSlots(torc, role, frozen, control, onStage, steps);
     }
 
     /** Returns the slots that other shards fetch. */

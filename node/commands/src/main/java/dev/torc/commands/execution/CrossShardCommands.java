@@ -178,6 +178,9 @@ final class CrossShardCommands {
         if (!commits && !call.is(OUTCOME, "abort") || call.count() > OUTCOME + 1 && !isQuiet) {
             throw new CommandException(Errors.SYNTAX);
         }
+        if (commits) {
+            WatchedKeys.forget(call.client());
+        }
         OpenTransaction open = find();
         if (commits && open instanceof Part part) {
             commit(part, isQuiet);

@@ -220,7 +220,7 @@ public final class Dispatcher {
         execution.reject(error, call.spec());
         if (client.transaction() instanceof Transaction transaction) {
             if (isExec) {
-                Transactions.end(client);
+                Transactions.endRefused(call);
             } else {
                 transaction.abort();
             }

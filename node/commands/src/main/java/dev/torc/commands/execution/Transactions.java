@@ -14,6 +14,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.blocking.LockSet;
+import dev.torc.commands.feature.blocking.WatchGate;
 import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.combinations.CombinationChecks;
 import dev.torc.commands.feature.crossshard.Reservations;
@@ -55,6 +56,10 @@ public final class Transactions {
     /** Whether a command of the current transaction has run. */
     private boolean hasStarted;
 
+    /** Whether the watches outlast the command that ends MULTI: a cross-shard step that has not committed. */
+    private boolean keepsWatches;
+
+
     public Transactions(ServerState server, Call call, WriteLog log, Execution execution) {
         this.admission = Admission.of(call);
         this.server = server;
@@ -85,6 +90,15 @@ public final class Transactions {
     static void end(Client client) {
         client.endTransaction();
         WatchedKeys.forget(client);
+    }
+
+    /** Ends the transaction of a refused EXEC. A cross-shard step keeps its watches, because the proxy may retry. */
+    static void endRefused(Call call) {
+        if (call.spec().has(Trait.CROSS_SHARD)) {
+            call.client().endTransaction();
+        } else {
+            end(call.client());
+        }
     }
 
     /** Whether MULTI queues a command. */
@@ -146,6 +160,9 @@ public final class Transactions {
             call.reply().error(Errors.WATCH_INSIDE_MULTI);
             return;
         }
+        if (!WatchGate.of(server).admits(client)) {
+            return;
+        }
         WatchedKeys watched = WatchedKeys.open(server, client);
         for (int i = 1; i < call.count(); i++) {
             Key key = call.key(i);
@@ -187,25 +204,26 @@ public final class Transactions {
         if (transaction == null) {
             call.reply().error(Errors.EXEC_WITHOUT_MULTI);
         } else if (transaction.isAborted()) {
-            end(client);
+            endRefused(call);
             call.reply().error(Errors.EXEC_ABORTED);
         } else {
             client.transaction(null);
             hasStarted = false;
+            keepsWatches = call.spec().has(Trait.CROSS_SHARD);
             WatchedKeys watched = WatchedKeys.take(client); // the transaction's own changes do not matter
             try {
                 planAndEnd(transaction, watched, ending);
             } finally {
                 if (client.postponed() && !hasStarted) {
                     client.transaction(transaction);
-                    if (watched != null) {
-                        watched.giveBack(client);
-                    }
+                    keepsWatches = true;
                 } else {
                     transaction.free();
-                    if (watched != null) {
-                        watched.forget();
-                    }
+                }
+                if (watched != null && keepsWatches) {
+                    watched.giveBack(client);
+                } else if (watched != null) {
+                    watched.forget();
                 }
             }
         }
@@ -322,6 +340,7 @@ public final class Transactions {
                 if (!gate.opens()) {
                     return false;
                 }
+                keepsWatches = false;
                 if (!hasBegun) {
                     call.reply().array(transaction.count());
                 }

@@ -9,6 +9,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
+import dev.torc.commands.feature.blocking.WatchGate;
 import dev.torc.commands.feature.cluster.FixedCluster;
 import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.commands.feature.crossshard.TransactionRecovery;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One shard's side of a cross-shard transaction. It has the slots 0 to 8191, with the keys b (3300) and c (7365). */
@@ -155,6 +157,39 @@ class CrossShardCommandsTest {
 
         assertThat(say(proxy, "MULTI; SET b 1; TORC PREPARE t.1 3300 0 9000")).isEqualTo("*-1\r\n");
         assertThat(say(other, "TORC STATE t.1 3300")).isEqualTo("+NONE\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MULTI; SET b 1; TORC PREPARE t.1 3300 0 9000; TORC FINISH t.1 3300 ABORT, true",
+        "MULTI; SET b 1; TORC DECIDE t.1 3300 0 9000, true",
+        "MULTI; SET a 1; TORC DECIDE t.1 3300 0, true",
+        "MULTI; SET b 1; TORC DECIDE t.1 9000 0, true",
+        "MULTI; TORC DECIDE t.1 3300 0, false",
+        "MULTI; TORC PREPARE t.1 3300 0 9000; TORC FINISH t.1 3300 COMMIT, false"
+    })
+    void keysStayWatchedUntilAStepCommits(String steps, boolean areWatched) {
+        say(proxy, "WATCH c; " + steps);
+        say(other, "SET c 1");
+
+        assertThat(say(proxy, "MULTI; SET b 2; EXEC")).isEqualTo(areWatched ? "*-1\r\n" : "*1\r\n+OK\r\n");
+    }
+
+    @Test
+    void aMigrationWaitsForOpenWatchesAndPostponesNewOnes() {
+        WatchGate gate = WatchGate.of(commands.server());
+        say(proxy, "WATCH b");
+
+        assertThat(gate.close()).isFalse();
+        assertThat(say(other, "WATCH c")).isEmpty();
+        assertThat(say(proxy, "WATCH {b}x; MULTI; SET b 1; EXEC")).isEqualTo("*1\r\n+OK\r\n");
+        assertThat(gate.close()).isTrue();
+
+        gate.reopen();
+        assertThat(wasWoken(other)).isTrue();
+        assertThat(say(other, "WATCH c")).isEqualTo(OK);
+        commands.advance(500);
+        assertThat(gate.close()).as("an idle watch delays nothing").isTrue();
     }
 
     @Test

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *   commit    repeat at the shard's primary         the same; UNCERTAIN if the part's replies are gone
  * </pre>
  *
- * <p>After WATCH, the client gets a null reply instead of another attempt. Each part has a connection of its own, so no
- * postponed command can delay its commit.
+ * <p>Watched keys stay watched between attempts. The client gets a null reply only if one has changed, or its connection
+ * or slot was lost. Each part has a connection of its own, so no postponed command can delay its commit.
  */
 final class CrossShardTransaction {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -44,6 +44,7 @@ final class CrossShardTransaction {
     /** After this time, a shard aborts a part by itself. */
     private static final long ABORT_NS = TimeUnit.SECONDS.toNanos(2);
 
+    private static final long ABORT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final String ABORTED = Errors.execAborted("");
 
     private final Client client;
@@ -74,8 +75,14 @@ final class CrossShardTransaction {
     }
 
     void start() {
-        attempts++;
-        new Attempt().begin();
+        if (watches != null && watches.awaitsLinks() && isPatient()) {
+            loop.later(ABORT_POLL_NS, this::start);
+        } else if (watches != null && !watches.areIntact(loop.placement())) {
+            answerNull();
+        } else {
+            attempts++;
+            new Attempt().begin();
+        }
     }
 
     private boolean isPatient() {
@@ -85,15 +92,17 @@ final class CrossShardTransaction {
 
     private void tryAgain(String error) {
         loop.suspectTopology();
-        if (watches != null) {
-            answer(new Answer(client.state().resp3).nullArray().bytes());
-        } else if (isPatient() && !client.isEnding()) {
+        if (isPatient() && !client.isEnding()) {
             loop.stats().repeated++;
             loop.later(Math.min(PAUSE_MAX_NS, (attempts - 1) * PAUSE_NS), this::start);
         } else {
             loop.stats().notExecuted++;
             fail(error);
         }
+    }
+
+    private void answerNull() {
+        answer(new Answer(client.state().resp3).nullArray().bytes());
     }
 
     private void answer(byte[] reply) {
@@ -146,14 +155,14 @@ final class CrossShardTransaction {
 
         private @Nullable String connect(Part part) {
             NodeLink watching = watches == null ? null : watches.take(part.shard.primary());
+            part.isWatching = watching != null;
             part.link = watching != null ? watching : links.take(part.shard.primary(), linkKind);
             return part.link == null ? "TRYAGAIN " + links.problem(part.shard.primary()) : null;
         }
 
         private void obtainTicket(NodeLink link) {
-            if (link.ticket() instanceof String ticket) {
-                id = ticket + "." + loop.nextTransaction();
-                prepare(0);
+            if (attempts == 1 && link.ticket() instanceof String ticket) { // a migration ends all connections' tickets
+                prepareUnder(ticket);
                 return;
             }
             String ticket = UUID.randomUUID().toString();
@@ -161,9 +170,14 @@ final class CrossShardTransaction {
             send(decider, encoder(), 0, step("TICKET", ticket, decider), this::lostUndecided, (reply, length) -> {
                 if (isAccepted(reply, length)) {
                     link.ticket(ticket);
-                    obtainTicket(link);
+                    prepareUnder(ticket);
                 }
             });
+        }
+
+        private void prepareUnder(String ticket) {
+            id = ticket + "." + loop.nextTransaction();
+            prepare(0);
         }
 
         private void prepare(int index) {
@@ -263,11 +277,13 @@ final class CrossShardTransaction {
             giveUp(why);
         }
 
-        /** Frees the keys of the prepared parts. Other connections may be inside MULTI, or watch keys. */
+        /** Frees the keys of the prepared parts. Other connections may be inside MULTI. */
         private void abort() {
             for (Part part : parts) {
                 if (part.mayBePrepared) {
                     finish(part, false, loop.nowNs());
+                } else if (part.isWatching) {
+                    keepWatching(part);
                 } else {
                     disconnect(part);
                 }
@@ -279,6 +295,7 @@ final class CrossShardTransaction {
             if ((part.link == null || !part.link.isUsable())
                     && loop.placement().isCluster()
                     && loop.placement().shard(part.slot) instanceof Shard shard) {
+                endWatch(part);
                 part.link = links.take(shard.primary(), linkKind);
             }
             List<String> words = step("FINISH", id, part);
@@ -289,6 +306,8 @@ final class CrossShardTransaction {
                 } else if (commits) {
                     keepReplies(part, reply, length);
                     finished();
+                } else if (part.isWatching) {
+                    keepWatching(part);
                 } else {
                     giveBack(part);
                 }
@@ -345,12 +364,27 @@ final class CrossShardTransaction {
             var _ = encode(encoder(), words).sendTo(links.shared(decider.shard.primary(), linkKind), new Request(), 0);
         }
 
+        private void keepWatching(Part part) {
+            Objects.requireNonNull(watches).putBack(Objects.requireNonNull(part.link));
+            part.isWatching = false;
+            part.link = null;
+        }
+
+        private void endWatch(Part part) {
+            if (part.isWatching) {
+                Objects.requireNonNull(watches).breakOff();
+                part.isWatching = false;
+            }
+        }
+
         private void giveBack(Part part) {
+            endWatch(part);
             Objects.requireNonNull(part.link).giveBack();
             part.link = null;
         }
 
         private void disconnect(Part part) {
+            endWatch(part);
             if (part.link != null) {
                 part.link.close();
                 part.link = null;

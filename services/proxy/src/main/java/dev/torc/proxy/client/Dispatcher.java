@@ -588,8 +588,11 @@ final class Dispatcher {
         if (request.awaitsCluster && !request.alone) {
             kind = LinkKind.awaitingCluster(kind);
         }
+        if (request.keepsOwn && request.own == null) {
+            request.own = client.transaction().linkToWatch(request.group);
+        }
         NodeLink link = request.own;
-        if (link == null) {
+        if (link == null && !request.keepsOwn) {
             link = request.alone ? client.links().take(node, kind) : link(client, node, kind);
         }
         if (link == null) {

@@ -217,6 +217,10 @@ final class MovingSession implements SessionUser {
 
     private void supervise(Stay at) {
         if (!at.isRecalled && !routes.isHome(at.node)) {
+            if (mayFinishWatch(at)) {
+                retryLater();
+                return;
+            }
             recall(at);
         }
         if (at.isRecalled && wantsOutput() && loop.nowNs() - at.deadlineNs >= 0) {
@@ -230,6 +234,13 @@ final class MovingSession implements SessionUser {
         } else if (state == State.REPLAYING && (at.replay == null || at.answered == at.replay.commands)) {
             resume(at);
         }
+    }
+
+    /** When the shard is split, an open watch or an unanswered WATCH gets a moment to reach its EXEC. */
+    private boolean mayFinishWatch(Stay at) {
+        return state == State.ATTACHED
+                && (is(Modes.WATCHING) || pending.isAnySent() && !is(Modes.BLOCKED))
+                && routes.hasJustBeenSplit(at.node);
     }
 
     private void resume(Stay at) {
@@ -306,6 +317,7 @@ final class MovingSession implements SessionUser {
             client.countAnswer(ns);
         }
         modes = newModes;
+        isDue |= !routes.isHome(at.node); // it may have finished a watch
         if (epoch != writeEpoch || position != writePosition) {
             writeEpoch = epoch;
             writePosition = position;

@@ -355,6 +355,11 @@ final class RequestQueue {
             if (error != null || request.sawPassingError) {
                 loop.replicaReads().failed(request, Memory.toLatin1(address + 1, length - 3), loop.nowNs());
             }
+            if (error != null && request.keepsOwn && wantsRepeat(request)) {
+                loop.suspectTopology(); // EXEC goes by the placement, so WATCH waits for it and follows no redirect
+                repeat(request, error.forClient());
+                return;
+            }
             if ((error != null || request.sawPassingError) && (request.keepsOwn || request.watched)) {
                 endWatch(request);
                 return;
@@ -520,10 +525,17 @@ final class RequestQueue {
         if (request.own != null) {
             request.own.close();
         }
-        finish(
-                request,
-                request.watched ? new Answer(client.state().resp3).nullArray().bytes() : Answer.OK);
+        if (request.watched) {
+            finish(request, new Answer(client.state().resp3).nullArray().bytes());
+        } else {
+            missWatch(request);
+        }
         goOn();
+    }
+
+    private void missWatch(ClientRequest watch) {
+        client.transaction().missedWatch();
+        finish(watch, Answer.OK);
     }
 
     private boolean wantsRepeat(ClientRequest request) {
@@ -702,6 +714,9 @@ final class RequestQueue {
                     endWait(request);
                     continue;
                 }
+            } else if (request.keepsOwn && (movedAway || !wantsRepeat(request))) {
+                missWatch(request);
+                continue;
             } else if (movedAway || !wantsRepeat(request) || !request.readOnly && wasOvertaken(request)) {
                 loop.stats().notExecuted++;
                 finish(request, request.problem);
@@ -721,6 +736,7 @@ final class RequestQueue {
                 underWay--;
                 request.state = State.TO_REPEAT;
                 request.redirect = null;
+                request.own = request.keepsOwn ? null : request.own;
                 request.problem = problem;
             }
         }

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.blocking.WatchGate;
 import dev.torc.proxy.link.SessionLinks;
 import dev.torc.proxy.link.SessionUser;
 import dev.torc.proxy.resp.CommandWords;
@@ -106,6 +107,14 @@ final class SessionRoutes {
         return primary != null
                 && loop.proxy().localNode() instanceof LocalHosting local
                 && local.isAt(primary.host(), primary.port());
+    }
+
+    /** Whether the node is still a primary, and has been joined by another shard within a watch's grace period. */
+    boolean hasJustBeenSplit(NodeAddress node) {
+        return primary == null
+                && loop.nowNs() - movedNs < WatchGate.GRACE_NS
+                && loop.placement().shards().stream()
+                        .anyMatch(shard -> shard.primary().equals(node));
     }
 
     boolean isHome(NodeAddress node) {

@@ -6,6 +6,7 @@ import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.LinkTable;
+import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.merge.Merges;
 import dev.torc.proxy.resp.Answer;
@@ -363,7 +364,7 @@ final class Transaction {
         }
         Watches watches = watch == null ? new Watches() : watch;
         watch = watches;
-        watches.countKeys(words.count() - 1);
+        watches.begin(words.count() - 1);
         if (keys == KeyGroups.SEVERAL) {
             KeySplit split = new KeySplit(client, spec, words, groups);
             while (split.next()) {
@@ -400,6 +401,20 @@ final class Transaction {
             client.queue().conclude(request, "ERR " + LinkTable.NO_MEMORY);
         } else {
             client.queue().conclude(request, Errors.SLOT_NOT_SERVED.text());
+        }
+    }
+
+    /** Returns the connection for a WATCH that is repeated, or null if there is none. */
+    @Nullable NodeLink linkToWatch(int keys) {
+        return watch != null && loop.placement().shard(keys) instanceof Shard shard
+                ? watch.linkFor(client, keys, shard)
+                : null;
+    }
+
+    /** Makes EXEC reply as if a key had changed, because a WATCH has reached no node. */
+    void missedWatch() {
+        if (watch != null) {
+            watch.breakOff();
         }
     }
 

@@ -55,6 +55,9 @@ final class TransactionParts {
 
         @Nullable NodeLink link;
 
+        /** Whether keys are watched on {@link #link}. */
+        boolean isWatching;
+
         /** Whether the shard may have prepared the part. */
         boolean mayBePrepared;
 

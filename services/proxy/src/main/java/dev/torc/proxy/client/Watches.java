@@ -5,6 +5,7 @@ import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,12 @@ final class Watches {
     /** The node at which each group's keys are watched. */
     private final Map<Integer, NodeAddress> nodes = new HashMap<>();
 
+    /** The groups that only the latest WATCH has named. If a node refuses that, it may be repeated at another. */
+    private final Set<Integer> newGroups = new HashSet<>();
+
     private boolean isBroken;
+    private boolean isClosed;
+    private int lent;
     private int keys;
 
     /** Returns the connection for a group's keys, or null if none can be opened now. */
@@ -25,7 +31,10 @@ final class Watches {
                 links.computeIfAbsent(shard.primary(), node -> client.links().take(node, client.linkKind()));
         if (link != null) {
             NodeAddress before = nodes.put(group, shard.primary());
-            isBroken |= before != null && !before.equals(shard.primary());
+            if (before == null) {
+                newGroups.add(group);
+            }
+            isBroken |= !newGroups.contains(group) && !shard.primary().equals(before);
         }
         return link;
     }
@@ -35,7 +44,9 @@ final class Watches {
         isBroken = true;
     }
 
-    void countKeys(int more) {
+    /** Begins a WATCH with so many keys. */
+    void begin(int more) {
+        newGroups.clear();
         keys += more;
     }
 
@@ -60,7 +71,7 @@ final class Watches {
     /** Whether each key is still watched at its primary. If not, it may have changed unnoticed. */
     boolean areIntact(Placement placement) {
         return !isBroken
-                && links.values().stream().allMatch(NodeLink::isUsable)
+                && nodes.values().stream().allMatch(node -> links.get(node) instanceof NodeLink link && link.isUsable())
                 && nodes.entrySet().stream()
                         .allMatch(watched -> placement.shard(watched.getKey()) instanceof Shard shard
                                 && shard.primary().equals(watched.getValue()));
@@ -78,10 +89,28 @@ final class Watches {
 
     /** Hands a node's connection over to the caller. Returns null if no key is watched there. */
     @Nullable NodeLink take(NodeAddress node) {
-        return links.remove(node);
+        NodeLink link = links.remove(node);
+        lent += link == null ? 0 : 1;
+        return link;
+    }
+
+    /** Takes a connection back whose transaction was not executed, so that its keys are still watched. */
+    void putBack(NodeLink link) {
+        lent--;
+        if (isClosed) {
+            link.close();
+        } else {
+            links.put(link.node(), link);
+        }
+    }
+
+    /** Whether a connection has yet to be {@linkplain #putBack put back}, and the watches are worth the wait. */
+    boolean awaitsLinks() {
+        return lent > 0 && !isBroken;
     }
 
     void close() {
+        isClosed = true;
         links.values().forEach(NodeLink::close);
         links.clear();
     }

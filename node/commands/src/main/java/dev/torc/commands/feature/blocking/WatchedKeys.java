@@ -74,6 +74,7 @@ public final class WatchedKeys implements ClientState {
     private final FairShare.Claim claim;
     private final LongAdder distinct;
     private final List<Watch> watches = new ArrayList<>();
+    private final long openedNs;
     private volatile boolean changed;
     private volatile long bytes;
 
@@ -83,6 +84,11 @@ public final class WatchedKeys implements ClientState {
             client.connection().onLoop(this::forget);
         });
         this.distinct = server.states().get(DISTINCT);
+        this.openedNs = server.nanoTime();
+    }
+
+    long openedNs() {
+        return openedNs;
     }
 
     /** Returns the keys that a client watches, or null. */

@@ -13,6 +13,7 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.blocking.WatchGate;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.store.Keyspace;
@@ -141,7 +142,7 @@ public final class HostedSessions {
         return checking((call, hosted, _) -> {
             ClusterView view = Objects.requireNonNull(server.cluster()).view();
             // A subscriber that moves would get a message here, and again when it is relayed to the next primary.
-            if (!isOnlyPrimary(view) && !call.spec().isAllowBusy()
+            if (!isOnlyPrimary(view) && !call.spec().isAllowBusy() && !mayFinishWatch(call, view)
                     || call.spec().has(Trait.PUBLISHES) && server.keyspace().isHeld(Keyspace.Hold.HANDOVER)) {
                 return ELSEWHERE;
             }
@@ -150,6 +151,13 @@ public final class HostedSessions {
             }
             return Verdict.RUN_REPEATS;
         });
+    }
+
+    /** A new shard begins without slots, so a session can still get from WATCH to EXEC before it ends. */
+    private boolean mayFinishWatch(Call call, ClusterView view) {
+        return view.isPrimary()
+                && view.shardsWithSlots() == 1
+                && WatchGate.of(server).awaits(call.client());
     }
 
     /** Returns the check that keeps a write from running twice after a session was lost. */
