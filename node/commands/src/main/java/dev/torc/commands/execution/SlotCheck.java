@@ -321,7 +321,7 @@ final class SlotCheck implements AdmissionCheck {
                 return refuse(Errors.CLUSTER_DOWN_FOR_WRITES.text());
             }
         }
-        boolean readsAtReplica = call.client().readOnly() && !call.spec().isWrite() && view.has(slot);
+        boolean readsAtReplica = call.client().readOnly() && !declaresWrites() && view.has(slot);
         if (view.leads(slot) || readsAtReplica && call.spec().name().equals("watch")) {
             return Verdict.RUN;
         }
@@ -349,6 +349,11 @@ final class SlotCheck implements AdmissionCheck {
         }
         ClusterEndpoints endpoints = new ClusterEndpoints(settings, call.client());
         return new Verdict.Refuse(Errors.moved(slot, endpoints.redirectTo(shard.primary())), true, isForwardable);
+    }
+
+    /** Functions and scripts with a shebang count as writes unless their flags say otherwise, as in Redis. */
+    private boolean declaresWrites() {
+        return call.spec().isWrite() || registry.scriptFlags(call.spec(), call) != null && registry.mayWrite(call);
     }
 
     private boolean isUnderRuleOutsideMulti() {

@@ -468,6 +468,14 @@ class LocalReadsTest {
     }
 
     @Test
+    void aScriptThatDeclaresWritesIsRedirectedInsideMulti() {
+        say(replica, "MULTI");
+
+        assertThat(replica.call("EVAL", "#!lua\nreturn 1", "1", "kept").text()).startsWith("MOVED ");
+        assertThat(say(replica, "EXEC")).startsWith("-EXECABORT");
+    }
+
+    @Test
     void aTransactionWhoseScriptWritesIsRedirectedAsAWhole() {
         say(primary, "SET kept v");
         say(replica, "MULTI; GET kept");
