@@ -4,18 +4,23 @@ import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.ReplyMode;
+import java.security.SecureRandom;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +34,14 @@ final class SentinelCommands {
 
     private static final int SUBSCRIPTION_OVERHEAD_BYTES = 48;
 
+    private static final int PASSWORD_BITS_MAX = 4096;
+
     private static final byte[] NOTHING = {};
+
+    /** Matches the subcommands of ACL and CLIENT that are served. */
+    private static final String SUBCOMMANDS = "acl\\|(cat|dryrun|genpass|getuser|help|list|log|users|whoami)"
+            + "|client\\|(caching|getname|getredir|help|id|info|list|no-evict|reply|setinfo|setname|tracking"
+            + "|trackinginfo|unblock)";
 
     private static final Map<String, Integer> ARITIES = Map.ofEntries(
             Map.entry("acl", -2),
@@ -63,7 +75,8 @@ final class SentinelCommands {
     byte[] run(List<String> words, Group group) {
         replies = replies.next();
         byte[] reply = answer(words, group);
-        return replies.isMuted() ? NOTHING : reply;
+        boolean isConfirmation = words.getFirst().toLowerCase(Locale.ROOT).endsWith("subscribe") && reply[0] != '-';
+        return replies.isMuted() && !isConfirmation ? NOTHING : reply;
     }
 
     private byte[] answer(List<String> words, Group group) {
@@ -75,6 +88,16 @@ final class SentinelCommands {
             return Answer.error("ERR wrong number of arguments for '" + name + "' command");
         }
         Answer out = new Answer(resp3);
+        String subcommand = arguments.isEmpty() ? "" : arguments.getFirst().toLowerCase(Locale.ROOT);
+        if (name.equals("acl") || name.equals("client") && Set.of("help", "reply", "unblock").contains(subcommand)) {
+            if (Specs.SERVED.get(name + "|" + subcommand) instanceof CommandSpec spec
+                    && !spec.allowsArguments(words.size())) {
+                return Answer.error(Rejection.wrongArity(spec));
+            }
+            if (subcommand.equals("help")) {
+                return help(name, out);
+            }
+        }
         long nowMs = System.currentTimeMillis();
         return switch (name) {
             case "sentinel" ->
@@ -102,12 +125,53 @@ final class SentinelCommands {
         };
     }
 
+    private static byte[] help(String container, Answer out) {
+        List<String> lines = Specs.SERVED.values().stream()
+                .filter(spec -> spec.fullName().startsWith(container + "|"))
+                .map(spec -> spec.name().toUpperCase(Locale.ROOT))
+                .toList();
+        out.array(1 + lines.size()).bulk(container.toUpperCase(Locale.ROOT) + " has these subcommands here:");
+        lines.forEach(out::bulk);
+        return out.bytes();
+    }
+
+    private static byte[] generatePassword(List<String> arguments, Answer out) {
+        String bits = arguments.size() > 1 ? arguments.get(1) : "256";
+        if (!bits.matches("[1-9]\\d{0,3}") || Integer.parseInt(bits) > PASSWORD_BITS_MAX) {
+            return Answer.error("ERR ACL GENPASS argument must be the number of bits for the output password,"
+                    + " a positive number up to " + PASSWORD_BITS_MAX);
+        }
+        int digits = Math.ceilDiv(Integer.parseInt(bits), 4);
+        byte[] random = new byte[digits];
+        new SecureRandom().nextBytes(random);
+        return out.bulk(HexFormat.of().formatHex(random).substring(0, digits)).bytes();
+    }
+
+    private static byte[] dryRun(String user, String command) {
+        if (!user.equals("default")) {
+            return Answer.error("ERR User '" + user + "' not found");
+        }
+        return ARITIES.containsKey(command.toLowerCase(Locale.ROOT))
+                ? Answer.OK
+                : Answer.error("ERR Command '" + command + "' not found");
+    }
+
     /** Describes the only user, who needs no password. */
     private static byte[] acl(List<String> arguments, Answer out) {
         switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
             case "whoami" -> out.bulk("default");
             case "users" -> out.array(1).bulk("default");
-            case "log" -> out.array(0);
+            case "log" -> {
+                return arguments.getLast().equalsIgnoreCase("reset")
+                        ? Answer.OK
+                        : out.array(0).bytes();
+            }
+            case "genpass" -> {
+                return generatePassword(arguments, out);
+            }
+            case "dryrun" -> {
+                return dryRun(arguments.get(1), arguments.get(2));
+            }
             case "list" -> out.array(1).bulk("user default on nopass ~* &* +@all");
             case "getuser" -> {
                 if (!arguments.getLast().equals("default")) {
@@ -138,18 +202,19 @@ final class SentinelCommands {
     }
 
     private static List<String> commandsIn(AclCategory category) {
-        return Specs.SERVED.stream()
+        return Specs.SERVED.values().stream()
                 .filter(spec -> spec.in(category))
                 .map(CommandSpec::fullName)
                 .toList();
     }
 
-    /** Read on first use, because few clients ask for categories. */
+    /** Read on first use, which the commands of a usual handshake avoid. */
     private static final class Specs {
-        static final Collection<CommandSpec> SERVED = CommandTable.<Boolean>builder()
-                .registerRest(true, spec -> ARITIES.containsKey(spec.fullName()))
-                .build()
-                .all();
+        static final Map<String, CommandSpec> SERVED =
+                CommandTable.<Boolean>builder().registerRest(true, _ -> true).build().all().stream()
+                        .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream()))
+                        .filter(spec -> ARITIES.containsKey(spec.fullName()) || spec.fullName().matches(SUBCOMMANDS))
+                        .collect(Collectors.toMap(CommandSpec::fullName, spec -> spec, (a, _) -> a, TreeMap::new));
     }
 
     private static byte[] command(List<String> arguments, Answer out) {
@@ -201,6 +266,7 @@ final class SentinelCommands {
             case "setinfo", "tracking", "caching", "no-evict" -> Answer.OK;
             case "reply" -> reply(arguments.getLast());
             case "id" -> out.integer(id).bytes();
+            case "unblock" -> out.integer(0).bytes();
             case "getredir" -> out.integer(-1).bytes();
             case "trackinginfo" ->
                 out.map(3)

@@ -43,7 +43,9 @@ record SentinelSubcommands(Group group, List<Group.Address> formerMasters, Answe
                 .replace("primary", "master");
         List<String> arguments = words.subList(1, words.size());
         if (name.equals("info-cache")) {
-            return infoCache(arguments);
+            return arguments.isEmpty()
+                    ? Answer.error("ERR wrong number of arguments for 'sentinel|info-cache' command")
+                    : infoCache(arguments);
         }
         boolean changes = name.equals("config")
                 && !arguments.isEmpty()
@@ -98,7 +100,7 @@ record SentinelSubcommands(Group group, List<Group.Address> formerMasters, Answe
 
     /** No INFO is ever cached, so the master and each replica have none. */
     private byte[] infoCache(List<String> names) {
-        if (!names.isEmpty() && !names.contains(group.name())) {
+        if (!names.contains(group.name())) {
             return out.array(0).bytes();
         }
         int instances = 1 + group.replicas().size();

@@ -80,6 +80,8 @@ class DiscoveryTest {
                 for (String line : """
                         CLIENT GETNAME; CLIENT NO-EVICT on; CLIENT GETREDIR; ACL WHOAMI; ACL USERS; SENTINEL CKQUORUM mymaster;
                         SENTINEL CKQUORUM x; SENTINEL PENDING-SCRIPTS; SENTINEL CONFIG GET announce-port;
+                        ACL GETUSER; ACL LOG RESET; ACL GENPASS 0; ACL DRYRUN default ping; ACL DRYRUN x ping;
+                        ACL DRYRUN default x; CLIENT REPLY x OFF; CLIENT UNBLOCK 99999; SENTINEL INFO-CACHE;
                         ACL GETUSER x; ACL CAT x; CLIENT REPLY on; CLIENT REPLY x; SENTINEL INFO-CACHE x;
                         SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 1 0 *; CLIENT TRACKING on OPTIN; CLIENT TRACKING off;
                         PING; PING x; ROLE; HELLO 4; CLIENT SETNAME a; CLIENT GETNAME; SENTINEL; SENTINEL MASTER; SENTINEL MASTERS x;
@@ -96,7 +98,10 @@ class DiscoveryTest {
                         .extracting(RespReply::text)
                         .isEqualTo(real.call("ACL", "LIST").items().getFirst().text().replace(" sanitize-payload", ""));
                 for (RespConnection each : List.of(torc, real)) {
-                    List<RespReply> cache = each.call("SENTINEL", "INFO-CACHE").items();
+                    assertThat(each.call("ACL", "GENPASS", "18").text()).matches("\\p{XDigit}{5}");
+                    assertThat(each.call("CLIENT", "HELP").wire()).contains("SETNAME");
+                    assertThat(each.call("ACL", "CAT", "connection").wire()).contains("client|id");
+                    List<RespReply> cache = each.call("SENTINEL", "INFO-CACHE", "mymaster").items();
                     int replicas = each.call("SENTINEL", "REPLICAS", "mymaster").items().size();
                     assertThat(cache.getFirst().text()).isEqualTo("mymaster");
                     assertThat(cache.getLast().items())
