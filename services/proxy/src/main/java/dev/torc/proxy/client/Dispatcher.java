@@ -369,7 +369,14 @@ final class Dispatcher {
     private boolean byKey(Client client, CommandSpec spec, @Nullable BlockingCommand blocking) {
         int group = keys.of(spec, words, client);
         if (group == KeyGroups.SEVERAL) {
-            return client.refuse(CrossSlot.report(client, spec, words));
+            // No node sees this command, and a report would advise a rule for keys that are not the user's.
+            String refusal = client.user() instanceof User user
+                    ? rights.refusal(user, spec, words, client.state().database)
+                    : null;
+            if (refusal != null && !client.knowsUsers()) {
+                return false;
+            }
+            return client.refuse(refusal != null ? refusal : CrossSlot.report(client, spec, words));
         }
         return send(client, spec, group, blocking);
     }

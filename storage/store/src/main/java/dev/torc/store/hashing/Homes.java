@@ -102,6 +102,16 @@ public final class Homes {
         return text;
     }
 
+    /** Returns a {@link #text} that gives the same home slots to the keys that a filter's rules cover. */
+    public String text(PlacementRules.Filter filter) {
+        String[] parts = text.split("/", -1);
+        parts[0] = rules.only(filter).toString();
+        if (change != null) {
+            parts[1] = change.next.only(filter).toString();
+        }
+        return String.join("/", parts);
+    }
+
     /** Returns a checksum of the {@link #text}. */
     public int digest() {
         return digest;

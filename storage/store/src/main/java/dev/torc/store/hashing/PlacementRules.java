@@ -182,6 +182,26 @@ public record PlacementRules(List<Group> groups) {
         return new PlacementRules(next);
     }
 
+    /** Chooses among the prefixes and keys of rules. */
+    @FunctionalInterface
+    public interface Filter {
+        boolean keeps(int db, String name, boolean isPrefix);
+    }
+
+    /** Returns the rules with only some of their prefixes and keys. */
+    PlacementRules only(Filter filter) {
+        List<Group> kept = new ArrayList<>();
+        for (Group group : groups) {
+            Names names = new Names(
+                    group.names.prefixes.stream().filter(name -> filter.keeps(group.db, name, true)).toList(),
+                    group.names.keys.stream().filter(name -> filter.keeps(group.db, name, false)).toList());
+            if (!names.isEmpty()) {
+                kept.add(new Group(group.db, group.slot, names));
+            }
+        }
+        return new PlacementRules(kept);
+    }
+
     @Override
     public String toString() {
         return groups.stream().map(Group::toString).collect(Collectors.joining(";"));

@@ -149,6 +149,19 @@ class TwoShardsTest {
     }
 
     @Test
+    void permissionsAreCheckedBeforeSlots() throws IOException {
+        try (RespConnection admin = administrator();
+                RespConnection shop = administrator()) {
+            say(admin, "ACL SETUSER slots on >word ~shop:* +@all");
+            shop.expect("AUTH", "slots", "word");
+
+            assertThat(say(shop, "SMOVE hr:1 hr:2 x")).startsWith("-NOPERM");
+            assertThat(say(shop, "SMOVE shop:1 shop:2 x")).startsWith("-CROSSSLOT");
+            say(admin, "ACL DELUSER slots");
+        }
+    }
+
+    @Test
     void aBranchThatIsNotTakenStopsNoScript() {
         assertThat(eval("redis.call('set', KEYS[1], 1) if ARGV[1] then redis.call('flushdb') end return 1"))
                 .isEqualTo(":1\r\n");

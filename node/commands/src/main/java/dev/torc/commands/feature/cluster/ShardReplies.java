@@ -6,6 +6,9 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ClusterView.SlotRange;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.users.User;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.WholeDatabases;
@@ -44,7 +47,7 @@ final class ShardReplies {
         }
         runs.sort(Comparator.comparingInt(run -> run.slots.first()));
         reply.array(runs.size());
-        String rules = call.keyspace().homes().text();
+        String rules = visibleRules();
         for (Run run : runs) {
             // A client would send reads to a failed replica. The primary always comes first, failed or not.
             List<Node> replicas = run.shard.replicas().stream()
@@ -57,6 +60,16 @@ final class ShardReplies {
             replicas.forEach(replica -> endpoint(replica, ""));
             rules = "";
         }
+    }
+
+    /** Rules contain key names. A proxy that acts for other users needs them all, and could read any key anyway. */
+    private String visibleRules() {
+        Homes homes = call.keyspace().homes();
+        User user = Users.of(call.server()).limiting(call.client());
+        boolean seesAll = user != null
+                && call.server().commands().table().lookupFullName("acl|setuser") instanceof CommandSpec spec
+                        && user.mayRun(spec);
+        return user == null || seesAll ? homes.text() : homes.text(user::maySeeRule);
     }
 
     /**

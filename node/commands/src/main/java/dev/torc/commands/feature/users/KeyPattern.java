@@ -31,6 +31,12 @@ record KeyPattern(byte[] glob, boolean reads, boolean writes) {
         return writes && prefix >= 0 && startsWith(name, length, glob, endsWithColon ? length : prefix);
     }
 
+    /** Returns whether the pattern matches a name, or if it is a prefix, begins with it. */
+    boolean covers(byte[] name, boolean isPrefix) {
+        return Glob.matches(glob, name, false)
+                || isPrefix && literalLength(glob) >= name.length && Arrays.equals(glob, 0, name.length, name, 0, name.length);
+    }
+
     /** Returns whether the pattern allows reading every key that has a prefix. */
     boolean readsAll(Prefix prefix) {
         return reads

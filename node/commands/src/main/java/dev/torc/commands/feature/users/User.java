@@ -297,6 +297,17 @@ public final class User {
         }
     }
 
+    /** Returns whether the key or prefix of a placement rule concerns the user's own keys. */
+    public boolean maySeeRule(int db, String name, boolean isPrefix) {
+        byte[] bytes = name.getBytes(StandardCharsets.ISO_8859_1);
+        return keysIn(db).anyMatch(pattern -> pattern.covers(bytes, isPrefix));
+    }
+
+    /** Returns whether any set of rights allows a command. */
+    public boolean mayRun(CommandSpec spec) {
+        return allRights().anyMatch(each -> each.allowsCommand(spec));
+    }
+
     /** Returns whether the user's key patterns are the same in all databases. */
     public boolean hasAllDatabases() {
         return allRights().allMatch(Permissions::hasAllDatabases);

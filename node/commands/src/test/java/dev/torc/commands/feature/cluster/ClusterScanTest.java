@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
@@ -122,6 +123,26 @@ class ClusterScanTest {
         });
 
         assertThat(keys).containsAll(all).hasSizeGreaterThan(all.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '>',
+            value = {
+                "~shop:* > 0,1,pshop%3Aq,kshop%3Aa;0,2,psh/0,3,kshop%3Ab/1/5",
+                "~other:* db=1 > 1,4,pother%3A//1/5",
+                "~* > ALL",
+                "+acl|setuser > ALL"
+            })
+    void clusterSlotsShowsOnlyTheRulesForTheUsersKeys(String permissions, String shown) {
+        String all = "0,1,pshop%3Aq,ksecret,kshop%3Aa;0,2,psh;0,9,pother%3A;1,4,pother%3A/0,3,kshop%3Ab,kx/1/5";
+        rule(all);
+        CommandFixture server = servers.getFirst();
+        server.run(("ACL SETUSER tenant on nopass +cluster|slots " + permissions).split(" ", -1));
+        Client tenant = server.newClient();
+        server.run(tenant, "AUTH", "tenant", "x");
+
+        assertThat(server.run(tenant, "CLUSTER", "SLOTS")).contains("\r\n" + shown.replace("ALL", all) + "\r\n");
     }
 
     private void rule(String text) {
