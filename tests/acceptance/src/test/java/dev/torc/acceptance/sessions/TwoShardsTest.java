@@ -155,8 +155,8 @@ class TwoShardsTest {
             say(admin, "ACL SETUSER slots on >word ~shop:* +@all");
             shop.expect("AUTH", "slots", "word");
 
-            assertThat(say(shop, "SMOVE hr:1 hr:2 x")).startsWith("-NOPERM");
-            assertThat(say(shop, "SMOVE shop:1 shop:2 x")).startsWith("-CROSSSLOT");
+            assertThat(say(shop, "SMOVE hr:{a} hr:{b} x")).startsWith("-NOPERM");
+            assertThat(say(shop, "SMOVE shop:{a} shop:{b} x")).startsWith("-CROSSSLOT");
             say(admin, "ACL DELUSER slots");
         }
     }
