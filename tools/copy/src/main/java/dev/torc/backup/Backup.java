@@ -5,7 +5,6 @@ import dev.torc.nodes.FeedReader;
 import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
-import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
@@ -37,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Backup {
     private static final int PIECE = 64 << 10;
+    private static final String TORN =
+            "transactions across shards ran meanwhile, so the backup could have only part of one. ";
 
     /**
      * What a whole backup has.
@@ -81,10 +82,7 @@ public final class Backup {
         try {
             List<Source> first = sources.now();
             List<Manifest.Entry> files =
-                    saveAll(first, () -> progress.showIfDue(() -> "saving  " + Quantity.written(saved.get())));
-            if (!slots(sources.now()).equals(slots(first))) {
-                throw new IOException("slots have moved to other shards meanwhile: try again");
-            }
+                    saveAll(first, sources, () -> progress.showIfDue(() -> "saving  " + Quantity.written(saved.get())));
             if (first.size() > 1) {
                 for (Source source : first) {
                     try (NodeClient client = access.connect(source.node())) {
@@ -117,45 +115,51 @@ public final class Backup {
         return sources.stream().map(Source::slots).toList();
     }
 
-    /** Only a cluster that uses transactions across shards pays for a {@link Barrier}. */
-    private List<Manifest.Entry> saveAll(List<Source> sources, Runnable look) throws IOException {
-        List<Source> shards =
-                sources.stream().filter(each -> !each.slots().isEmpty()).toList();
-        if (wantsDumps || !hasTransactions(shards)) {
-            List<Manifest.Entry> files = Work.together(sources, source -> save(source, null), look);
-            if (!hasTransactions(shards)) {
+    /**
+     * Files have whole transactions if they end at a {@link Barrier}, or if no transaction spanned shards meanwhile.
+     * Only a cluster that uses such transactions pays for a barrier.
+     */
+    private List<Manifest.Entry> saveAll(List<Source> first, Sources sources, Runnable look) throws IOException {
+        List<Source> shards = withSlots(first);
+        TransactionCounts before = TransactionCounts.of(access, shards);
+        for (boolean usesBarrier = !wantsDumps && before.total() > 0; ; usesBarrier = true) {
+            keys.set(0);
+            saved.set(0);
+            Barrier barrier = usesBarrier ? new Barrier(access, shards) : null;
+            List<Manifest.Entry> files = barrier == null
+                    ? Work.together(first, source -> save(source, null), look)
+                    : Work.together(
+                            first,
+                            first.size(),
+                            source -> save(source, shards.contains(source) ? barrier : null),
+                            look);
+            List<Source> now = sources.now();
+            if (!slots(now).equals(slots(first))) {
+                throw new IOException("slots have moved to other shards meanwhile: try again");
+            }
+            if (barrier != null && barrier.refusal() == null) {
+                return files;
+            }
+            TransactionCounts after = TransactionCounts.of(access, withSlots(now));
+            if (!after.primaries().equals(before.primaries())) {
+                throw new IOException("a shard has failed over or restarted meanwhile: try again");
+            }
+            if (before.open() == 0 && after.total() == before.total()) {
                 return files;
             }
             if (wantsDumps) {
-                mayHavePartOfTransaction("a dump cannot wait for other shards");
-                return files;
+                throw new IOException(TORN + "Back up without --dump, or while no such transaction runs");
             }
-            keys.set(0); // the first transactions have run meanwhile
-            saved.set(0);
-        }
-        Barrier barrier = new Barrier(access, shards, this::mayHavePartOfTransaction);
-        return Work.together(
-                sources, sources.size(), source -> save(source, shards.contains(source) ? barrier : null), look);
-    }
-
-    private boolean hasTransactions(List<Source> shards) throws IOException {
-        for (Source shard : shards.size() > 1 ? shards : List.<Source>of()) {
-            try (NodeClient client = access.connect(shard.node())) {
-                if (client.info("cluster").number("cluster_prepared_transactions_total") > 0) {
-                    return true;
-                }
-            } catch (RefusedException e) {
-                if (e.isForTheMoment()) {
-                    throw e;
-                }
-                mayHavePartOfTransaction(e.error());
+            if (barrier != null) {
+                throw new IOException(
+                        TORN + "Back up as a user who may run TORC FEED, MULTI, DBSIZE and EXEC, while all"
+                                + " primaries accept writes (" + barrier.refusal() + ")");
             }
         }
-        return false;
     }
 
-    private void mayHavePartOfTransaction(String why) {
-        omissions.add("The backup may have only part of a transaction across shards: " + why);
+    private static List<Source> withSlots(List<Source> sources) {
+        return sources.stream().filter(each -> !each.slots().isEmpty()).toList();
     }
 
     private Manifest.Entry save(Source source, @Nullable Barrier barrier) throws IOException {
@@ -182,8 +186,7 @@ public final class Backup {
                         + String.join(", ", settings.values().keySet()));
             }
             if (barrier != null) {
-                mayHavePartOfTransaction(client.address() + " refuses TORC FEED");
-                barrier.copied();
+                barrier.refuse(client.address() + " refuses TORC FEED");
             }
             long length = client.snapshot();
             return save(source, Manifest.DUMP, out -> copyDump(client, length, out));

@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,22 +33,17 @@ final class Barrier {
 
     private final String name = "backup-" + UUID.randomUUID();
     private final NodeAccess access;
-    private final Consumer<String> onRefusal;
 
     /** In the order in which proxies prepare shards, which rules out deadlocks. */
     private final List<Source> shards;
 
     private int copying;
     private @Nullable String passedId;
-    private volatile boolean isRefused;
+    private volatile @Nullable String refusal;
 
-    /**
-     * @param shards those with slots
-     * @param onRefusal gets the error if a shard does not allow a barrier
-     */
-    Barrier(NodeAccess access, List<Source> shards, Consumer<String> onRefusal) {
+    /** @param shards those with slots */
+    Barrier(NodeAccess access, List<Source> shards) {
         this.access = access;
-        this.onRefusal = onRefusal;
         this.shards = shards.stream()
                 .sorted(Comparator.comparingInt(shard -> shard.slots().first()))
                 .toList();
@@ -83,8 +77,7 @@ final class Barrier {
                 }
             } catch (RefusedException e) {
                 if (!e.isForTheMoment() && !e.error().matches("EXECABORT .*(TRYAGAIN|CLUSTERDOWN) .*")) {
-                    isRefused = true;
-                    onRefusal.accept(e.getMessage());
+                    refuse(String.valueOf(e.getMessage()));
                     return;
                 }
                 problem = String.valueOf(e.getMessage());
@@ -132,8 +125,13 @@ final class Barrier {
         }
     }
 
-    /** Whether there will be no barrier, so that each file may end anywhere. */
-    boolean isRefused() {
-        return isRefused;
+    /** Gives up the barrier, so that each file may end anywhere. */
+    void refuse(String reason) {
+        refusal = reason;
+    }
+
+    /** Returns why there will be no barrier, or null. */
+    @Nullable String refusal() {
+        return refusal;
     }
 }

@@ -85,6 +85,6 @@ final class Recording implements FeedListener {
 
     @Override
     public void reached(String position, long bytesBehind) {
-        hasEnded |= barrier != null && barrier.isRefused();
+        hasEnded |= barrier != null && barrier.refusal() != null;
     }
 }

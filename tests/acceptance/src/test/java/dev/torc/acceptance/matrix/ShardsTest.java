@@ -4,26 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.TorcProcess;
+import dev.torc.acceptance.sessions.SessionCluster;
 import dev.torc.app.logging.Logging;
+import dev.torc.backup.Backup;
+import dev.torc.backup.Sources;
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.Work;
+import dev.torc.objects.FolderStore;
 import dev.torc.peers.Effort;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.terminal.ProgressLine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -167,6 +175,76 @@ class ShardsTest {
             assertThat(target.node().expect("TORC PLACEMENT LIST").items()).hasSize(1);
             to.expect("RENAME", "queue:2", "the schedule");
             to.expect("RENAME", "own:1", "queue:3");
+        }
+    }
+
+    @Test
+    void aBackupWithoutABarrierFailsIfItMayHavePartOfATransaction(@TempDir Path home) throws Exception {
+        try (Shards cluster = new Shards(home, 2);
+                RespConnection client = cluster.connect()) {
+            cluster.node().expect("ACL SETUSER reader on >secret allkeys +@all -info -multi -exec");
+            cluster.node().expect("ACL SETUSER dumper on >secret allkeys +@all -info -torc");
+            Runnable transaction = () -> {
+                client.expect("MULTI");
+                ACCOUNTS.forEach(account -> client.expect("INCR", account));
+                client.expect("EXEC");
+            };
+            transaction.run();
+            String address = cluster.node().address();
+            for (String server :
+                    List.of(address, "redis://reader:secret@" + address, "redis://dumper:secret@" + address)) {
+                boolean dumps = server.equals(address);
+                backUp(server, dumps, home, () -> {});
+                assertThatThrownBy(() -> backUp(server, dumps, home, transaction))
+                        .hasMessageContaining(dumps ? "without --dump" : "as a user who may run");
+            }
+
+            // The new process has counted no transaction.
+            assertThatThrownBy(() -> backUp(address, true, home, () -> {
+                        try {
+                            cluster.nodes.getLast().restart();
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    }))
+                    .hasMessageContaining("failed over or restarted");
+        }
+    }
+
+    /** @param meanwhile runs when the files have been written */
+    private static void backUp(String server, boolean dumps, Path home, Runnable meanwhile) throws IOException {
+        Cluster cluster = Cluster.at(server);
+        List<Sources.Source> shards = Sources.of(cluster).now();
+        AtomicInteger looks = new AtomicInteger();
+        Sources sources = () -> {
+            if (looks.incrementAndGet() == 2) {
+                meanwhile.run();
+            }
+            return shards;
+        };
+        new Backup(cluster.access(), new FolderStore(Files.createTempDirectory(home, "backup")), dumps)
+                .take("torc", sources, new ProgressLine(new PrintWriter(Writer.nullWriter()), false));
+    }
+
+    @Nightly
+    @Test
+    void rulesAreCopiedThroughThePortOfApplications(@TempDir Path home) throws Exception {
+        try (SessionCluster up = new SessionCluster(Files.createDirectory(home.resolve("up")));
+                Shards other = new Shards(home.resolve("other"), 2);
+                RespConnection admin = new RespConnection(Server.HOST, up.port(0), Server.REPLY_MS)) {
+            up.addShard(0);
+            String proxy = "redis://:" + SessionCluster.ADMIN_PASSWORD + "@" + Server.HOST + ":" + up.port(0);
+            String node = other.node().address();
+            admin.expect("AUTH", SessionCluster.ADMIN_PASSWORD);
+            other.node().expect("TORC PLACEMENT ADD 0 PREFIX a:");
+            assertThat(torc("sync --once --from " + node + " --to " + proxy)).doesNotContain("placement");
+            assertThat(admin.expect("TORC", "PLACEMENT", "LIST").items()).hasSize(1);
+
+            admin.expect("TORC", "PLACEMENT", "ADD", "0", "KEY", "b");
+            assertThat(torc("warm --from " + up.database(0) + " --to " + node))
+                    .containsSubsequence("placement rule", "requires the admin password");
+            assertThat(torc("warm --from " + proxy + " --to " + node)).doesNotContain("placement");
+            assertThat(other.node().expect("TORC PLACEMENT LIST").items()).hasSize(2);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.StepDown;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.Replication.Acknowledgement;
 import dev.torc.commands.feature.hosting.HostedSessions;
@@ -14,6 +15,7 @@ import dev.torc.commands.feature.server.info.ReplicaStats;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FormatLevel;
+import dev.torc.store.notes.TransactionNotes;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -213,12 +215,29 @@ public final class ReplicationCommands {
         if (cluster == null) {
             throw new CommandException("ERR this server is not a cluster node (expected: --cluster-managers)");
         }
+        if (call.is(2, "transactions")) {
+            countTransactions(call, cluster.view());
+            return;
+        }
         String answer = cluster.answer(call.client(), call.text(2));
         if (answer != null && answer.startsWith("ERR ")) {
             call.reply().error(answer);
         } else if (answer != null) {
             call.reply().simple(answer);
         }
+    }
+
+    /** Tells a backup whether cross-shard transactions have run, even if its user may not run INFO. */
+    private static void countTransactions(Call call, ClusterView view) {
+        if (!call.client().authenticated() && call.server().requiresPassword()) {
+            throw new CommandException(Errors.NO_AUTH);
+        }
+        TransactionNotes notes = call.keyspace().transactions();
+        long total = notes.partsEver(); // first, so that a new part is either open or raises a later total
+        long epoch = view.myShard() instanceof ClusterView.Shard shard ? shard.epoch() : 0;
+        call.reply()
+                .bulk("open:" + notes.parts() + "\r\ntotal:" + total + "\r\nprimary:"
+                        + call.server().process().runId() + "." + epoch + "\r\n");
     }
 
     private static void configure(Call call) {
