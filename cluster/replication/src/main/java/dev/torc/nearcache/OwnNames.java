@@ -28,7 +28,11 @@ final class OwnNames {
     private final List<byte[]> keys = new ArrayList<>();
     private final Set<ByteBuffer> seen = new HashSet<>();
     private final Map<Long, Long> tags = new LinkedHashMap<>();
-    private final Map<String, Long> patterns = new LinkedHashMap<>();
+    private final Map<ChangesSince.Match, Long> patterns = new LinkedHashMap<>();
+
+    /** The scope of the pattern that follows in the same group of changes. */
+    private List<String> scope = List.of();
+
     private long bytes;
     private boolean emptied;
     private long reached;
@@ -80,8 +84,15 @@ final class OwnNames {
 
     private void addNote(Change note) {
         String text = new String(note.valueToArray(), StandardCharsets.ISO_8859_1);
-        if (note.db() == 0 && note.number() != 0 && text.startsWith(Notes.MATCH)) {
-            patterns.merge(text.substring(Notes.MATCH.length()), note.number(), Math::max);
+        if (text.startsWith(Notes.SCOPE)) {
+            scope = List.of(text.substring(Notes.SCOPE.length()).split(" ", 2));
+        } else if (note.db() == 0 && note.number() != 0 && text.startsWith(Notes.MATCH)) {
+            ChangesSince.Match match = new ChangesSince.Match(text.substring(Notes.MATCH.length()), scope);
+            bytes += patterns.containsKey(match)
+                    ? 0
+                    : scope.stream().mapToInt(String::length).sum();
+            patterns.merge(match, note.number(), Math::max);
+            scope = List.of();
         }
     }
 

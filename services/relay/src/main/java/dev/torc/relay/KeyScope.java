@@ -25,11 +25,6 @@ record KeyScope(String homeSlots, String rules) {
         return of(SlotSet.parse(homeSlots), Homes.of(WholeDatabases.NONE, rules));
     }
 
-    /** Returns a number that tells scopes apart: 0 for {@link #ALL}, and otherwise positive. */
-    long digest() {
-        return equals(ALL) ? 0 : 1 + Integer.toUnsignedLong(31 * homeSlots.hashCode() + rules.hashCode());
-    }
-
     /** Returns the option of REGION MATCH. */
     List<Object> option() {
         return equals(ALL) ? List.of() : List.of("HOMES", homeSlots, rules);

@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 record SavedProgress(Producer<byte[], byte[]> producer, String topic) {
     private static final Logger LOG = LoggerFactory.getLogger(SavedProgress.class);
     private static final String SLOTS = "slots";
-    private static final String SCOPE = "scope";
 
     static int partition(String shard, int partitions) {
         return Math.floorMod(shard.hashCode(), partitions);
@@ -33,7 +32,6 @@ record SavedProgress(Producer<byte[], byte[]> producer, String topic) {
                     topic, partition, bytes(shard), progress == null ? null : bytes(progress.position()));
             if (progress != null) {
                 record.headers().add(SLOTS, bytes(progress.slots().toString()));
-                record.headers().add(SCOPE, bytes(Long.toString(progress.scope())));
             }
             producer.send(record, (_, problem) -> failed(shard, problem));
         } catch (KafkaException e) {
@@ -53,12 +51,9 @@ record SavedProgress(Producer<byte[], byte[]> producer, String topic) {
             return null;
         }
         Header slots = record.headers().lastHeader(SLOTS);
-        Header scope = record.headers().lastHeader(SCOPE);
         try {
             return new ShardProgress(
-                    text(record.value()),
-                    slots == null ? SlotSet.NONE : SlotSet.parse(text(slots.value())),
-                    scope == null ? 0 : Long.parseLong(text(scope.value())));
+                    text(record.value()), slots == null ? SlotSet.NONE : SlotSet.parse(text(slots.value())));
         } catch (IllegalArgumentException e) {
             return new ShardProgress(text(record.value()), SlotSet.ALL);
         }

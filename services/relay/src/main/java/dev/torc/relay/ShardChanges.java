@@ -4,7 +4,9 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -85,9 +87,6 @@ final class ShardChanges {
 
         /** The slots that changes behind the stretch may concern. */
         SlotSet laterSlots = SlotSet.NONE;
-
-        /** The {@link ShardProgress#scope} behind the stretch. */
-        long laterScope;
 
         /** The regions that may have writes which the shard has lost. */
         final Deque<String> toAsk = new ArrayDeque<>();
@@ -205,13 +204,8 @@ final class ShardChanges {
         Stretch next = new Stretch();
         next.end = reply.item(1).text();
         next.asOfMs = reply.item(2).integer();
-        KeyScope scopeBefore = scope();
         SlotSet lately = learnSlots(primary, reply.item(7).integer(), isLost || isEmptied);
         next.laterSlots = next.asOfMs > 0 ? lately : progress.slots();
-        KeyScope scope = scope();
-        // Unless the shard's keys have been the same throughout, a pattern covers all keys of the slots.
-        boolean isScopeKnown = scope.digest() == progress.scope();
-        next.laterScope = isScopeKnown || next.asOfMs > 0 && scope.equals(scopeBefore) ? scope.digest() : 0;
         if (reply.items().size() > 9) {
             next.toAsk.addAll(reply.item(9).items(RespValue::text));
         }
@@ -227,21 +221,31 @@ final class ShardChanges {
             next.keys = reply.item(3).items(ShardChanges::bytes);
             next.tags.addAll(tags(reply));
             for (RespValue match : reply.item(6).items()) {
-                for (SlotSet slots : Topics.byPartition(progress.slots(), topic.partitions())) {
-                    next.patterns.add(new Event.Match(
-                            bytes(match.item(0)),
-                            match.item(1).integer(),
-                            slots,
-                            false,
-                            isScopeKnown ? scope : KeyScope.ALL));
-                }
+                next.patterns.addAll(events(match));
             }
         }
         return next;
     }
 
-    private KeyScope scope() {
-        return layout == null ? KeyScope.ALL : layout.scopeOf(shard);
+    /** Returns a pattern's events for the keys that the shard had then. A node of 1.2.0 does not tell which. */
+    private List<Event.Match> events(RespValue match) throws IOException {
+        SlotSet slots = progress.slots();
+        KeyScope scope = KeyScope.ALL;
+        if (match.items().size() > 2) {
+            try {
+                SlotSet homeSlots = SlotSet.parse(match.item(2).text());
+                Homes homes = Homes.of(WholeDatabases.NONE, match.item(3).text());
+                slots = homes.hashSlots(KeyShare.DB, homeSlots);
+                scope = KeyScope.of(homeSlots, homes);
+            } catch (IllegalArgumentException e) {
+                throw new IOException("a pattern in a reply to TORC CHANGES: " + e.getMessage(), e);
+            }
+        }
+        List<Event.Match> events = new ArrayList<>();
+        for (SlotSet part : Topics.byPartition(slots, topic.partitions())) {
+            events.add(new Event.Match(bytes(match.item(0)), match.item(1).integer(), part, false, scope));
+        }
+        return events;
     }
 
     private static List<Event.Tag> tags(RespValue reply) throws IOException {
@@ -276,8 +280,7 @@ final class ShardChanges {
         known = ShardLayout.ask(nodes, primary);
         layout = known;
         layoutNumber = number;
-        progress =
-                new ShardProgress(progress.position(), progress.slots().with(known.slotsOf(shard)), progress.scope());
+        progress = new ShardProgress(progress.position(), progress.slots().with(known.slotsOf(shard)));
         return before.with(known.slotsOf(shard));
     }
 
@@ -368,7 +371,7 @@ final class ShardChanges {
 
     private void finish(Stretch done) {
         isFounding = false;
-        progress = new ShardProgress(done.end, done.laterSlots, done.laterScope);
+        progress = new ShardProgress(done.end, done.laterSlots);
         if (!done.toResend.isEmpty()) {
             listener.resend(done.toResend, done.hasLostTags);
             hasGap = true;

@@ -14,8 +14,7 @@ import java.util.Map;
  * another may have changes to tell of those that it had.
  */
 record ShardLayout(Map<String, Shard> shards) {
-    /** @param slots the hash slots in which its keys may lie */
-    record Shard(Node primary, SlotSet slots, KeyScope scope) {}
+    record Shard(Node primary, SlotSet slots) {}
 
     static ShardLayout ask(Nodes nodes, Node asked) throws IOException {
         RespValue reply = nodes.callAt(asked, "REGION", "SHARDS");
@@ -26,12 +25,9 @@ record ShardLayout(Map<String, Shard> shards) {
             Node primary =
                     port == 0 ? asked : NodeAccess.node(host.isEmpty() ? asked.host() : host, port, asked.port() == 0);
             try {
-                KeyScope scope = shard.items().size() < 6
-                        ? KeyScope.ALL
-                        : KeyScope.parse(shard.item(4).text(), shard.item(5).text());
                 shards.put(
                         shard.item(0).text(),
-                        new Shard(primary, SlotSet.parse(shard.item(3).text()), scope));
+                        new Shard(primary, SlotSet.parse(shard.item(3).text())));
             } catch (IllegalArgumentException e) {
                 throw new IOException(asked.address() + ": " + e.getMessage(), e);
             }
@@ -42,11 +38,6 @@ record ShardLayout(Map<String, Shard> shards) {
     /** Asks the primaries in turn, until one answers. */
     static ShardLayout ask(Nodes nodes) throws IOException {
         return nodes.askAny(primary -> ask(nodes, primary));
-    }
-
-    KeyScope scopeOf(String name) {
-        Shard shard = shards.get(name);
-        return shard == null ? KeyScope.ALL : shard.scope;
     }
 
     SlotSet slotsOf(String name) {

@@ -3,6 +3,7 @@ package dev.torc.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.relay.rule.OneRule;
@@ -16,6 +17,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The {@link OneRule one rule} of invalidation holds in many random lives of simulated regions. More lives:
@@ -78,8 +81,9 @@ class RegionSimulationTest {
 
     /** Each shard gives a pattern its own time, which other regions must apply to that shard's keys alone. */
     @Large
-    @Test
-    void valuesWrittenAfterAPatternStayUnderPlacementRules() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void valuesWrittenAfterAPatternStayUnderPlacementRules(boolean changeBeforeItIsPublished) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         try (SimulatedRegions regions = new SimulatedRegions(List.of("eu", "us"), random)) {
             SimulatedCluster eu = regions.clusters.get("eu");
@@ -96,6 +100,14 @@ class RegionSimulationTest {
             run(regions, "eu", "r:a1", "INVALIDATE", "MATCH", "r:[abc]*");
             regions.pause();
             keys.forEach(key -> run(regions, "eu", key, "HSET", key, "new", "1"));
+            if (changeBeforeItIsPublished) {
+                for (SimulatedServer primary : eu.primaries) {
+                    while (primary.keyspace.notes().hasPatterns()) {
+                        PatternInvalidations.of(primary.commands.server()).run(regions.nowMs());
+                    }
+                }
+                eu.toggleRule("r:c");
+            }
             life.calmDown();
             life.calmDown();
             for (String region : regions.names()) {

@@ -35,6 +35,12 @@ public final class Notes {
     /** First word of texts that are patterns whose keys INVALIDATE MATCH has yet to delete. */
     public static final String MATCH = "match ";
 
+    /**
+     * First word of the text that precedes a region's new pattern in the journal. The home slots that the pattern
+     * covers and the placement rules follow. It is not kept as a note.
+     */
+    public static final String SCOPE = "scope ";
+
     /** First word of texts that carry a pattern's {@link SparedKeys}. They are not kept as notes. */
     public static final String SPARED = "spared ";
 

@@ -43,6 +43,14 @@ public interface ChangesSince {
     record Missed(String position, @Nullable List<byte[]> keys, boolean tags) {}
 
     /**
+     * A pattern of INVALIDATE MATCH.
+     *
+     * @param glob in Latin-1
+     * @param scope the home slots that it covered and the placement rules at that time, or empty if they are unknown
+     */
+    record Match(String glob, List<String> scope) {}
+
+    /**
      * The reply to TORC CHANGES: what clients have changed here. Expiry, eviction and changes of other regions are not
      * in it.
      *
@@ -51,7 +59,7 @@ public interface ChangesSince {
      * @param keys the changed keys of database 0, each once; null if the journal does not have them any more
      * @param tags hashes of the tags that were invalidated, each with the number of its last invalidation
      * @param emptied whether database 0 was emptied or swapped
-     * @param patterns of INVALIDATE MATCH in database 0, in Latin-1, each with its time
+     * @param patterns of INVALIDATE MATCH in database 0, each with its time
      * @param wentBack whether this server lacks changes that came before the asked position
      */
     record Own(
@@ -60,7 +68,7 @@ public interface ChangesSince {
             @Nullable List<byte[]> keys,
             Map<Long, Long> tags,
             boolean emptied,
-            Map<String, Long> patterns,
+            Map<Match, Long> patterns,
             boolean wentBack) {
         public static Own unknown(String end, boolean wentBack) {
             return new Own(end, 0, null, Map.of(), false, Map.of(), wentBack);

@@ -71,6 +71,11 @@ public final class PatternInvalidations implements WaitingPatterns {
             return nowMs;
         }
 
+        /** Returns whether relays tell other regions of a database's patterns. */
+        default boolean isPublished(int db) {
+            return false;
+        }
+
         /** Called when a pattern begins to wait. All partitions are locked. */
         default void begin(int db, byte[] pattern, long asOfMs, long nowMs) {}
 
@@ -119,15 +124,24 @@ public final class PatternInvalidations implements WaitingPatterns {
         // The current walk may have passed new keys, so a waiting note gets another number.
         long waitingMs = keyspace.notes().numberOf(db, text(pattern));
         SparedKeys before = keyspace.notes().spared().of(db, text(pattern));
+        SparedKeysWriter writer = new SparedKeysWriter(keyspace, db);
+        SlotSet elsewhere = null;
+        if (server.cluster() instanceof Cluster cluster) {
+            // A waiting pattern may have come with slots that the view does not show yet.
+            elsewhere = (before == null ? SlotSet.ALL : before.slots()).without(writer.hashSlots(cluster.view()::has));
+            if (deletion.isPublished(db)) {
+                keyspace.note(
+                        db,
+                        Notes.SCOPE + SlotSet.ALL.without(elsewhere) + " "
+                                + keyspace.homes().text(),
+                        0);
+            }
+        }
         if (!begin(db, pattern, deletion.timeOfNew(Math.max(nowMs, waitingMs + 1)), Cause.COMMAND, nowMs)) {
             return false;
         }
-        Cluster cluster = server.cluster();
-        if (cluster != null) {
-            SparedKeysWriter writer = new SparedKeysWriter(keyspace, db);
-            // A waiting pattern may have come with slots that the view does not show yet.
-            SlotSet elsewhere = before == null ? SlotSet.ALL : before.slots();
-            writer.spareSlots(text(pattern), elsewhere.without(writer.hashSlots(cluster.view()::has)));
+        if (elsewhere != null) {
+            writer.spareSlots(text(pattern), elsewhere);
         }
         return true;
     }

@@ -59,6 +59,11 @@ final class MatchedKeys implements PatternInvalidations.Deletion {
     }
 
     @Override
+    public boolean isPublished(int db) {
+        return db == DB && regions.config().isOn();
+    }
+
+    @Override
     public void begin(int db, byte[] pattern, long asOfMs, long nowMs) {
         if (regions.config().isOn()) {
             regions.clock.saw(stampBehind(asOfMs));

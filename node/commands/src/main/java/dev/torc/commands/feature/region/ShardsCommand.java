@@ -5,14 +5,13 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import java.util.BitSet;
 
 /**
  * REGION SHARDS: all shards, also those without slots. For each its name, its primary's host and port, and as text the
- * hash slots in which its keys of database 0 may lie. With placement rules, its own slots and the rules follow. An
- * empty host and the port 0 stand for those that the client has used.
+ * hash slots in which its keys of database 0 may lie. An empty host and the port 0 stand for those that the client has
+ * used.
  */
 final class ShardsCommand {
     private ShardsCommand() {}
@@ -22,11 +21,10 @@ final class ShardsCommand {
         Reply reply = call.reply();
         if (cluster == null) {
             reply.array(1);
-            shard(reply, "server", "", 0, SlotSet.ALL, Homes.NONE);
+            shard(reply, "server", "", 0, SlotSet.ALL);
             return;
         }
         ClusterView view = cluster.view();
-        Homes homes = call.keyspace().homes();
         ClusterEndpoints endpoints = new ClusterEndpoints(call.server().settings().cluster, call.client());
         reply.array(view.shards().size());
         for (int i = 0; i < view.shards().size(); i++) {
@@ -35,20 +33,16 @@ final class ShardsCommand {
             view.slots(i).forEach(range -> slots.set(range.first(), range.last() + 1));
             String host = endpoints.host(shard.primary());
             host = host == null || host.equals("?") ? "" : host;
-            shard(reply, shard.id(), host, endpoints.port(shard.primary()), SlotSet.of(slots), homes);
+            SlotSet hashSlots = call.keyspace().homes().hashSlots(RegionCommands.DB, SlotSet.of(slots));
+            shard(reply, shard.id(), host, endpoints.port(shard.primary()), hashSlots);
         }
     }
 
-    private static void shard(Reply reply, String name, String host, int port, SlotSet slots, Homes homes) {
-        boolean hasRules = homes.hasRules(RegionCommands.DB);
-        reply.array(hasRules ? 6 : 4);
+    private static void shard(Reply reply, String name, String host, int port, SlotSet slots) {
+        reply.array(4);
         reply.bulk(name);
         reply.bulk(host);
         reply.integer(port);
-        reply.bulk(homes.hashSlots(RegionCommands.DB, slots).toString());
-        if (hasRules) {
-            reply.bulk(slots.toString());
-            reply.bulk(homes.text());
-        }
+        reply.bulk(slots.toString());
     }
 }

@@ -27,8 +27,9 @@ final class RelayCommands {
      * TORC CHANGES position count: replies with the shard's name, the position up to which the reply is complete, the
      * time before which all writes are complete there (0: ask on), the changed keys (nil: unknown), the lower halves of
      * the invalidated tags' hashes (for released relays), 1 if database 0 was emptied or swapped, the patterns of
-     * INVALIDATE MATCH with their times, a number that changes with the cluster's topology, the whole hash and the
-     * number of each invalidated tag, and the regions that may have replicated writes which this shard has lost.
+     * INVALIDATE MATCH with their times and scopes, a number that changes with the cluster's topology, the whole hash
+     * and the number of each invalidated tag, and the regions that may have replicated writes which this shard has
+     * lost.
      */
     static void changes(Call call) {
         if (!call.isInteger(3) || call.integer(3) < 1 || call.integer(3) > KEYS_MAX) {
@@ -61,9 +62,10 @@ final class RelayCommands {
         reply.integer(own.emptied() ? 1 : 0);
         reply.array(own.patterns().size());
         own.patterns().forEach((pattern, asOfMs) -> {
-            reply.array(2);
-            reply.bulk(pattern.getBytes(StandardCharsets.ISO_8859_1));
+            reply.array(2L + pattern.scope().size());
+            reply.bulk(pattern.glob().getBytes(StandardCharsets.ISO_8859_1));
             reply.integer(asOfMs);
+            pattern.scope().forEach(reply::bulk);
         });
         Cluster cluster = call.server().cluster();
         reply.integer(cluster == null ? 0 : cluster.view().epoch());
