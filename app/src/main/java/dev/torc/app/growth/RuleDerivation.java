@@ -55,14 +55,23 @@ final class RuleDerivation {
         derivation.keepHashTagsTogether();
         derivation.rules.sort(Comparator.comparingInt(Rule::db)
                 .thenComparing(rule -> rule.keys().getFirst()));
-        List<Combination> uncovered = Stream.of(Need.ONLY_SHARD, Need.SEVERAL_DATABASES)
+        List<Combination> uncovered = Stream.of(Need.ONLY_SHARD, Need.SEVERAL_DATABASES, Need.NO_RULE)
                 .flatMap(need -> derivation.having(need).stream())
+                .filter(each -> each.need() != Need.NO_RULE || derivation.isUnderRule(each))
                 .toList();
         return new SplitPlan(before, derivation.rules, uncovered, memory);
     }
 
     private List<Combination> having(Need need) {
         return combinations.stream().filter(each -> each.need() == need).toList();
+    }
+
+    private boolean isUnderRule(Combination combination) {
+        return rules.stream().anyMatch(rule -> rule.db() == combination.db() && combination.overlaps(rule.keys()));
+    }
+
+    private long brokenMoves() {
+        return having(Need.NO_RULE).stream().filter(this::isUnderRule).count();
     }
 
     private void cover(Need need) {
@@ -88,13 +97,14 @@ final class RuleDerivation {
     private void widen() {
         double cacheLimit = held(true) + Math.max(NEGLIGIBLE_BYTES, WIDENED_CACHE_SHARE * memory.totalBytes());
         double limit = held(false) + Math.max(NEGLIGIBLE_BYTES, WIDENED_SHARE * memory.totalBytes());
+        long brokenMoves = brokenMoves();
         for (Rule rule : List.copyOf(rules)) {
             for (NamePattern key : rule.causes().isEmpty() ? List.<NamePattern>of() : rule.keys()) {
                 for (Matcher segment = SEGMENT.matcher(key.text()); segment.find(); ) {
                     List<Rule> narrow = List.copyOf(rules);
                     add(Rule.existing(
                             rule.db(), List.of(NamePattern.prefix(key.text().substring(0, segment.end())))));
-                    if (held(true) <= cacheLimit && held(false) <= limit) {
+                    if (held(true) <= cacheLimit && held(false) <= limit && brokenMoves() == brokenMoves) {
                         break;
                     }
                     rules.clear();

@@ -65,9 +65,13 @@ public final class SplitPlan {
             Combination cause = uncovered.getFirst();
             return Optional.of(explain(
                     cause,
-                    cause.need() == Combination.Need.ONLY_SHARD
-                            ? "works only while the cluster has one shard."
-                            : "uses keys of several databases, which no rule can keep on one shard."));
+                    switch (cause.need()) {
+                        case ONLY_SHARD -> "works only while the cluster has one shard.";
+                        case NO_RULE ->
+                            "takes " + Rule.describe(cause.keys()) + " to another database, which would fail because"
+                                    + " a placement rule of database " + cause.db() + " covers these keys.";
+                        default -> "uses keys of several databases, which no rule can keep on one shard.";
+                    }));
         }
         long addedBytes = stayingBytes() - held(before);
         double littleBytes = LITTLE_SHARE * memory.totalBytes();

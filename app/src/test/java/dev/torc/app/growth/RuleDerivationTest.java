@@ -68,6 +68,18 @@ class RuleDerivationTest {
     }
 
     @Test
+    void keysThatChangeTheirDatabaseGetNoRuleOrStopTheSplit() {
+        cache("page:", 100 * MB);
+        use(Need.ONE_SHARD, "jobs:high", "jobs:low");
+        use(Need.NO_RULE, "jobs:done:17");
+        assertThat(rules()).containsExactly("jobs:high, jobs:low");
+        assertThat(plan().objection()).isEmpty();
+
+        Combination move = use(Need.NO_RULE, "jobs:low");
+        assertThat(plan().objection().orElseThrow()).contains(move.origin(), "jobs:low to another database", move.id());
+    }
+
+    @Test
     void doesNotWidenIntoTheCache() {
         cache("shop:page:", 100 * MB);
         cache("app:", 10 * MB);

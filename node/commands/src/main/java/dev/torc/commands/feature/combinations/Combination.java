@@ -32,6 +32,8 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
         DATABASE,
         /** A script went on to keys of another database, which no rule can cover. */
         SEVERAL_DATABASES,
+        /** MOVE or COPY took these keys to or from another database, which works only if no rule covers them. */
+        NO_RULE,
         /** A client has done something that several shards refuse under any rule, such as INVALIDATE in a script. */
         ONLY_SHARD;
 

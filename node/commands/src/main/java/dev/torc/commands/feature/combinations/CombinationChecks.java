@@ -149,11 +149,33 @@ public final class CombinationChecks {
         if (call.client().transaction() != null) {
             return; // it is only being queued, and may run in another database
         }
+        observeOtherDatabase();
         KeyPositions keys = call.keys();
         if (keys.count() > 1 || (keys.count() == 1 && spec.mayTouchUnnamedKeys())) {
             used.clear();
             observeKeys(call.hash(keys.position(0)));
         }
+    }
+
+    /** Records the key that MOVE or COPY gives to another database, in both databases. */
+    private void observeOtherDatabase() {
+        boolean isCopy = call.spec().name().equals("copy");
+        int at = call.spec().name().equals("move") ? 2 : 0;
+        for (int i = 3; isCopy && i + 1 < call.count(); i++) {
+            at = call.is(i, "db") ? i + 1 : at;
+        }
+        long db = at > 0 && call.isInteger(at) ? call.integer(at) : -1;
+        if (db < 0
+                || db >= call.server().databases()
+                || db == call.db()
+                || call.server().areApart(call.db(), (int) db)) {
+            return;
+        }
+        int key = isCopy ? 2 : 1;
+        used.clear();
+        used.addKeyAndTag(call.address(key), call.length(key));
+        record(call.db(), Need.NO_RULE, call.spec().fullName());
+        record((int) db, Need.NO_RULE, call.spec().fullName());
     }
 
     private void observeSession(CommandSpec spec) {
@@ -235,6 +257,7 @@ public final class CombinationChecks {
     }
 
     private void observeInScript() {
+        observeOtherDatabase();
         used.clear();
         if (call.db() != scriptDb) {
             record(Need.SEVERAL_DATABASES);
@@ -283,9 +306,13 @@ public final class CombinationChecks {
     }
 
     private boolean record(Need need, String cause) {
-        boolean isNew = !used.areKnown(combinations.table(), call.db(), need);
+        return record(call.db(), need, cause);
+    }
+
+    private boolean record(int db, Need need, String cause) {
+        boolean isNew = !used.areKnown(combinations.table(), db, need);
         if (isNew) {
-            combinations.add(used.toCombination(call.db(), need, command(cause), call.client()));
+            combinations.add(used.toCombination(db, need, command(cause), call.client()));
         }
         return isNew;
     }

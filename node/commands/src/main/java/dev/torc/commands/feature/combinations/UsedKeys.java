@@ -44,6 +44,24 @@ final class UsedKeys {
         lengths[count++] = Math.min(length, NAME_BYTES);
     }
 
+    /** Adds a key and its hash tag, because a rule for either decides where the key is. */
+    void addKeyAndTag(long address, int length) {
+        addKey(address, length);
+        int open = indexOf('{', address, 0, length);
+        int close = indexOf('}', address, open + 1, length);
+        if (close < length && close > open + 1) {
+            addKey(address + open + 1, close - open - 1);
+        }
+    }
+
+    private static int indexOf(char wanted, long address, int from, int length) {
+        int at = from;
+        while (at < length && Memory.getByte(address + at) != wanted) {
+            at++;
+        }
+        return at;
+    }
+
     /** Removes the keys that have no opening brace, and therefore no hash tag. */
     void keepTagged() {
         int kept = 0;

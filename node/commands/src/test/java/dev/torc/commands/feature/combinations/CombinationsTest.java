@@ -89,6 +89,31 @@ class CombinationsTest {
         assertThat(seen(node)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            MOVE job:17 2                         | 0 [job:*]; 2 [job:*]
+            MULTI; COPY a a REPLACE DB 2; EXEC    | 0 [a]; 2 [a]
+            EVAL redis.call('MOVE','a',2) 1 a     | 0 [a]; 2 [a]
+            MOVE {jobs}x 2                        | 0 [jobs, '{jobs}x']; 2 [jobs, '{jobs}x']
+            MOVE a 0; MOVE a 99; COPY b b DB 0; COPY b b DB x; COPY c c DB 1 | 0 [c]; 1 [c]
+            """)
+    void recordsKeysThatChangeTheirDatabaseInBoth(String commands, String expected) {
+        node.server().settings().load("cluster-databases 3", _ -> "", _ -> true);
+        run(commands);
+        assertThat(list(node))
+                .allMatch(each -> each.need() == Combination.Need.NO_RULE)
+                .map(each -> each.db() + " " + each.keys())
+                .containsExactly(expected.split("; ", -1));
+    }
+
+    @Test
+    void aFlushKeepsTheRecord() {
+        run("RENAME a b");
+        Combinations.of(node.server()).sync();
+        run("FLUSHDB; FLUSHALL");
+        assertThat(seen(node)).containsExactly("ONE_SHARD [a, b]");
+    }
+
     @Test
     void keepsNamesThatDifferByAControlSuffix() {
         node.run("BRPOP", "tasks", "tasks\6\0263", "1");
