@@ -11,6 +11,7 @@ import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -118,6 +119,17 @@ final class TransactionPlan {
             }
         }
         return SlotSet.of(slots);
+    }
+
+    /** Returns the home slot of a transaction's first key, or {@link Homes#NO_SLOT}. */
+    int firstHome(Transaction transaction) {
+        for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
+            KeyPositions keys = call.keys(pointAt(at));
+            if (keys.count() > 0) {
+                return call.home(keys.position(0));
+            }
+        }
+        return Homes.NO_SLOT;
     }
 
     /** Returns the first {@link KeptRequest} of the locked part, or {@link #end} if that is empty. */

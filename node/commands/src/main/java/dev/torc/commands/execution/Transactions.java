@@ -20,6 +20,7 @@ import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.notes.OpenTransaction.Part;
@@ -342,11 +343,12 @@ public final class Transactions {
         if (isRunningPart) {
             return false;
         }
+        int home = reservations.any() ? plan.firstHome(transaction) : Homes.NO_SLOT;
         if (plan.usesAnyKey()) {
-            return reservations.holdUpForAll(call);
+            return reservations.holdUpForAll(call, home);
         }
         return reservations.any()
-                && reservations.holdUp(call, reservations.holderOf(plan.hashSlots(transaction, watched)));
+                && reservations.holdUp(call, reservations.holderOf(plan.hashSlots(transaction, watched)), home);
     }
 
     private void runLockedCommands(Client client, long nowMs) {

@@ -14,7 +14,9 @@ import dev.torc.commands.feature.crossshard.Reservations;
 import dev.torc.commands.feature.crossshard.TransactionRecovery;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +114,27 @@ class CrossShardCommandsTest {
         assertThat(say(other, "GET b")).startsWith("-TRYAGAIN");
         assertThat(say(other, "MULTI; GET b; EXEC")).startsWith("-TRYAGAIN");
         assertThat(say(other, "SET c 1")).isEqualTo(OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET b 2", "MULTI; PING; SET b 2; EXEC", "EVAL return(redis.call('INCR','d')) 1 d"})
+    void aProxysLaterWritesInTheGroupDoNotOvertakeARefusedOne(String write) {
+        commands.keyspace().homes(Homes.of(WholeDatabases.NONE, "0,3300,kb,kd"));
+        other.acceptDeferredReplies();
+        prepare("SET b 1");
+        commands.advance(2_001);
+        assertThat(say(other, "GET b")).startsWith("-TRYAGAIN");
+        assertThat(say(other, "SET d 1")).isEqualTo(OK);
+
+        assertThat(say(other, write)).startsWith("-TRYAGAIN");
+        assertThat(say(other, "SET d 2")).startsWith("-TRYAGAIN");
+        assertThat(say(other, "MULTI; SET d 2; EXEC")).startsWith("-TRYAGAIN");
+        assertThat(say(other, "GET d")).isEqualTo("$1\r\n1\r\n");
+        assertThat(say(other, "SET c 2")).isEqualTo(OK);
+        assertThat(say(commands.newClient(), "SET d 3")).isEqualTo(OK);
+
+        commands.advance(8_000);
+        assertThat(say(other, "SET d 4")).isEqualTo(OK);
     }
 
     @Test

@@ -9,11 +9,13 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.notes.OpenTransaction;
 import dev.torc.store.notes.OpenTransaction.Part;
 import dev.torc.store.notes.TransactionNotes;
+import java.util.BitSet;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * asks with its keys locked, and a part is added with its keys locked, so neither can slip past the other.
  *
  * <p>A postponed command blocks a connection that a proxy's clients share. It therefore waits only for a part that is
- * likely to end soon, and otherwise gets {@code TRYAGAIN}, which proxies and cluster clients retry. That is a last
- * resort, because a proxy cannot retry a write once a later one of the same pipeline has run.
+ * likely to end soon, and otherwise gets {@code TRYAGAIN}, which proxies and cluster clients retry. A proxy cannot
+ * retry a write once a later one of the same pipeline has run in its home slot. After a refusal, its connection's other
+ * writes in that slot are therefore held up by the same part, even if their keys are free.
  */
 public final class Reservations {
     public static final String RESERVED = "TRYAGAIN a key is reserved by a transaction that waits for another shard";
@@ -45,6 +48,14 @@ public final class Reservations {
      * waits here, so it must give up well before those count as stuck.
      */
     private static final long STEP_WAIT_MS = 500;
+
+    /** The age up to which a part holds up free keys. This outlasts a failover, but not the loss of a whole shard. */
+    private static final long ORDER_MS = 10_000;
+
+    private static final StateKey<Client, Refused> REFUSED = new StateKey<>();
+
+    /** The home slots in which a part has caused refusals on a proxy's shared connection. */
+    private record Refused(String partId, BitSet homes) {}
 
     private final ServerState server;
     private final TransactionNotes notes;
@@ -112,16 +123,55 @@ public final class Reservations {
                 .orElse(null);
     }
 
-    /** Postpones or refuses the call's command if there is a holder, and returns whether there is one. */
+    /** Postpones or refuses the call's command if there is a holder, and returns whether it has. */
     public boolean holdUp(Call call, @Nullable Part holder) {
-        if (holder != null) {
-            await(call, isOlder(holder, patienceMs(call)), () -> notes.find(holder.id()) == null);
+        return holdUp(call, holder, homeOfWrite(call));
+    }
+
+    /** @param home the slot by which a proxy has routed a write, or {@link Homes#NO_SLOT} */
+    public boolean holdUp(Call call, @Nullable Part holder, int home) {
+        Part part = holder != null ? holder : causeOfRefusal(call.client(), home);
+        if (part != null && await(call, isOlder(part, patienceMs(call)), () -> notes.find(part.id()) == null)) {
+            noteRefusal(call, part, home);
         }
-        return holder != null;
+        return part != null;
+    }
+
+    private static int homeOfWrite(Call call) {
+        return call.spec().isReadonly() || call.keys().count() == 0
+                ? Homes.NO_SLOT
+                : call.home(call.keys().position(0));
+    }
+
+    private @Nullable Part causeOfRefusal(Client client, int home) {
+        return home != Homes.NO_SLOT
+                        && client.states().find(REFUSED) instanceof Refused refused
+                        && refused.homes.get(home)
+                        && notes.find(refused.partId) instanceof Part part
+                        && !isOlder(part, ORDER_MS)
+                ? part
+                : null;
+    }
+
+    private void noteRefusal(Call call, Part cause, int home) {
+        Client client = call.client();
+        if (home == Homes.NO_SLOT || call.spec().has(Trait.CROSS_SHARD) || !client.acceptsDeferredReplies()) {
+            return;
+        }
+        Refused refused = client.states().find(REFUSED);
+        if (refused == null || !(notes.find(refused.partId) instanceof Part last) || isOlder(last, ORDER_MS)) {
+            refused = new Refused(cause.id(), new BitSet());
+            client.states().set(REFUSED, refused);
+        }
+        refused.homes.set(home);
     }
 
     /** Like {@link #holdUp}, for a command that may use any key and holds all locks. */
     public boolean holdUpForAll(Call call) {
+        return holdUpForAll(call, any() ? homeOfWrite(call) : Homes.NO_SLOT);
+    }
+
+    public boolean holdUpForAll(Call call, int home) {
         Part oldest = any() ? notes.oldest(Part.class) : null;
         if (oldest == null) {
             if (isYielding) {
@@ -135,7 +185,9 @@ public final class Reservations {
             yieldUntilNs = server.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs(call));
             isYielding = true;
         }
-        await(call, isStuck, () -> !any());
+        if (await(call, isStuck, () -> !any())) {
+            noteRefusal(call, oldest, home);
+        }
         return true;
     }
 
@@ -164,7 +216,8 @@ public final class Reservations {
         return call.spec().has(Trait.CROSS_SHARD) ? STEP_WAIT_MS : WAIT_MS;
     }
 
-    private void await(Call call, boolean isHopeless, BooleanSupplier isOver) {
+    /** Returns true if the command is refused, and false if it is postponed. */
+    private boolean await(Call call, boolean isHopeless, BooleanSupplier isOver) {
         Client client = call.client();
         boolean hearsErrors = client.replyMode() == Client.ReplyMode.ON;
         Wait<?> wait = Wait.find(client, this);
@@ -173,9 +226,12 @@ public final class Reservations {
         }
         if (hearsErrors && isHopeless || wait.interruption() != null) {
             call.reply().error(RESERVED);
-        } else if (waiting.await(wait, isOver)) {
+            return true;
+        }
+        if (waiting.await(wait, isOver)) {
             wait.postpone().wake(); // another part may have taken the keys by now
         }
+        return false;
     }
 
     // ---- transactions
