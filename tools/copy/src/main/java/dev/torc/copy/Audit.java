@@ -6,6 +6,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.nodes.Work;
+import dev.torc.store.hashing.PlacementRules.Group;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +49,9 @@ public final class Audit implements AutoCloseable {
     private final Layout layout;
     final TargetMonitor watch;
     private boolean hadDefinitions;
+
+    /** Whether a source that looks like a single server may be a cluster's proxy. */
+    private boolean mayHideRules = true;
 
     /**
      * Takes the first look at both sides, which must come before the copy.
@@ -107,9 +111,7 @@ public final class Audit implements AutoCloseable {
             throw new FatalException(OTHER_RULES);
         }
         watch.check(losses);
-        definitions.carryPlacement(from.cluster().map().homes().rules().groups().stream()
-                .filter(group -> isCopied.test(group.db()))
-                .toList());
+        carryPlacement();
         carry(
                 Loss.FUNCTIONS,
                 Definitions::libraries,
@@ -124,6 +126,31 @@ public final class Audit implements AutoCloseable {
                 (wanted, deletes) -> definitions.carryIndexes(wanted, replaces, deletes));
         carryUsers();
         countScripts();
+    }
+
+    private void carryPlacement() throws IOException {
+        SlotMap map = from.cluster().map();
+        List<Group> groups = map.homes().rules().groups();
+        if (!map.isCluster() && mayHideRules) {
+            try {
+                groups = from.atSlot(0, Definitions::placement);
+            } catch (RefusedException e) {
+                if (e.isForTheMoment()) {
+                    throw e;
+                }
+                mayHideRules = false;
+                boolean isProxy = e.error().contains("requires the admin password")
+                        || from.atSlot(
+                                0, node -> node.info("server").text("torc_role").equals("proxy"));
+                if (isProxy && !e.error().matches(".*(need a cluster|unknown (sub)?command).*")) {
+                    losses.set(Loss.PLACEMENT_RULES, List.of("any that there are (" + e.getMessage() + ")"));
+                }
+            }
+        }
+        if (map.isCluster() || mayHideRules) {
+            definitions.carryPlacement(
+                    groups.stream().filter(group -> isCopied.test(group.db())).toList());
+        }
     }
 
     /** Names what is certain to stay behind, and changes nothing. */

@@ -9,6 +9,7 @@ import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.settings.ShieldRule;
 import dev.torc.store.hashing.PlacementRules.Group;
+import dev.torc.store.hashing.PlacementRules.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -140,6 +141,35 @@ public final class Definitions {
         } catch (RefusedException e) {
             return e.error().contains("need a cluster") ? "" : e.error();
         }
+    }
+
+    /**
+     * Returns the placement rules of the cluster behind a proxy.
+     *
+     * @throws RefusedException if this user may not list them, or a Torc server has no cluster
+     */
+    static List<Group> placement(NodeClient proxy) throws IOException {
+        if (!proxy.info("server").isTorc()) {
+            return List.of();
+        }
+        return proxy.call("TORC", "PLACEMENT", "LIST")
+                .items(group -> new Group(
+                        (int) field(group, "db").integer(),
+                        (int) field(group, "slot").integer(),
+                        new Names(
+                                field(group, "prefixes").items(Definitions::name),
+                                field(group, "keys").items(Definitions::name))));
+    }
+
+    private static RespValue field(RespValue map, String name) throws IOException {
+        if (map.get(name) instanceof RespValue value) {
+            return value;
+        }
+        throw new IOException("a reply to TORC PLACEMENT LIST lacks '" + name + "'");
+    }
+
+    private static String name(RespValue text) throws IOException {
+        return new String(Objects.requireNonNull(text.bytes()), StandardCharsets.ISO_8859_1);
     }
 
     private static List<String> words(Group group) {

@@ -94,7 +94,8 @@ final class Dispatcher {
     private static boolean awaitsCluster(CommandSpec spec) {
         return Merges.isPassedOn(spec)
                 || spec.isWrite() && spec.has(Trait.WAITS_FOR_THREADS)
-                || Set.of("acl|setuser", "acl|deluser", "config|set").contains(spec.fullName());
+                || Set.of("acl|setuser", "acl|deluser", "config|set", "torc|placement")
+                        .contains(spec.fullName());
     }
 
     /**

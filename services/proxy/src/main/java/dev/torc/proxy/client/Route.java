@@ -33,7 +33,7 @@ enum Route {
     SEARCH,
     /** Sent on connections of its own, on which messages follow. */
     SUBSCRIBE,
-    /** Sent to any node for users of the nodes, who may be allowed to manage users. Refused to others. */
+    /** Sent to any node for users of the nodes, who may be allowed to manage users and rules. Refused to others. */
     USERS,
     /** Sent to all primaries by {@link AdminCommands}. */
     ADMIN,
@@ -93,7 +93,7 @@ enum Route {
         if (name.equals("config|get")) {
             return SETTINGS;
         }
-        if (spec.has(Trait.CHANGES_USERS) || ABOUT_USERS.contains(name)) {
+        if (spec.has(Trait.CHANGES_USERS) || ABOUT_USERS.contains(name) || name.equals("torc|placement")) {
             return USERS;
         }
         if (container != null && container.name().equals("shield")) {
