@@ -1,6 +1,7 @@
 package dev.torc.app.cluster;
 
 import dev.torc.app.growth.KeyUsage;
+import dev.torc.app.growth.KeyUsage.OldNodeException;
 import dev.torc.app.growth.SplitPlan;
 import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.NodeAccess;
@@ -46,7 +47,7 @@ final class SecondShard {
     /**
      * Shows the rules on standard error, which leaves JSON output intact, and applies them.
      *
-     * @return null if the cluster has several shards already
+     * @return null if the cluster has several shards already, or is split without rules
      * @throws IOException if the shard must not be split
      */
     @Nullable SplitPlan prepare(ClusterReport report, NodeAccess access, Terminal terminal, boolean isDryRun) throws IOException {
@@ -54,9 +55,12 @@ final class SecondShard {
             return null;
         }
         KeyUsage usage = usage(report, access);
-        SplitPlan plan = usage.plan();
-        terminal.fail(NOTICE + "\n\n" + String.join("\n", plan.lines()) + "\n");
-        check(plan);
+        terminal.fail(NOTICE + "\n");
+        SplitPlan plan = plan(usage, terminal);
+        if (plan != null) {
+            terminal.fail(String.join("\n", plan.lines()) + "\n");
+            check(plan);
+        }
         if (isDryRun) {
             return plan;
         }
@@ -66,11 +70,35 @@ final class SecondShard {
                 throw new IOException("nothing was changed. Without a terminal, add --yes to split the only shard");
             }
             Terminal.confirm();
-            plan = usage.plan(); // the applications have continued while the question was open
-            check(plan);
+            plan = plan(usage, terminal); // the applications have continued while the question was open
         }
-        usage.apply(plan);
+        if (plan != null) {
+            check(plan);
+            try {
+                usage.apply(plan);
+            } catch (OldNodeException e) {
+                goWithoutRules(e, terminal);
+                return null;
+            }
+        }
         return plan;
+    }
+
+    private @Nullable SplitPlan plan(KeyUsage usage, Terminal terminal) throws IOException {
+        try {
+            return usage.plan();
+        } catch (OldNodeException e) {
+            goWithoutRules(e, terminal);
+            return null;
+        }
+    }
+
+    private void goWithoutRules(OldNodeException reason, Terminal terminal) throws IOException {
+        if (!isForced) {
+            throw new IOException(
+                    reason.getMessage() + "\nTo split the shard without placement rules, add --force", reason);
+        }
+        terminal.fail("No placement rules are added: " + reason.getMessage() + "\n");
     }
 
     private void check(SplitPlan plan) throws IOException {

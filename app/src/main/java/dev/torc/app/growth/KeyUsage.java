@@ -31,6 +31,15 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
     private static final int ANSWER_MS = 30_000;
     private static final int STATUS_ANSWER_MS = 3_000;
 
+    /** Thrown while a node of 1.2.0 keeps the cluster from having placement rules. */
+    public static final class OldNodeException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        OldNodeException(String message, IOException cause) {
+            super(message, cause);
+        }
+    }
+
     private List<Node> nodes() {
         return Stream.concat(Stream.of(primary), others.stream()).toList();
     }
@@ -61,7 +70,7 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
                     .toArray(String[]::new));
         } catch (RefusedException e) {
             if (e.error().contains("unknown subcommand")) {
-                throw new IOException(
+                throw new OldNodeException(
                         node.address() + " does not record which keys are used together. Upgrade it, and let the"
                                 + " applications run for a while",
                         e);
@@ -90,6 +99,8 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
                 }
                 client.ask(words.toArray());
             }
+        } catch (RefusedException e) {
+            throw e.error().startsWith("OLDNODE node ") ? new OldNodeException(e.error(), e) : e;
         }
     }
 

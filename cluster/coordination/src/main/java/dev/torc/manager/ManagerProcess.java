@@ -5,6 +5,7 @@ import dev.torc.coordination.EmbeddedZooKeeper;
 import dev.torc.coordination.FailPoints;
 import dev.torc.coordination.Managers;
 import dev.torc.coordination.ZooKeeperCoordination;
+import dev.torc.topology.Paths;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Manager;
 import java.io.IOException;
@@ -52,6 +53,7 @@ public final class ManagerProcess implements AutoCloseable {
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS,
                 settings.currentPassword());
         coordination = new ZooKeeperCoordination(service, this::decide);
+        coordination.publish(Paths.FOLLOWS_RULES + name, new byte[0]);
         nodes = new NodeConnections(NodeAccess.of(service, settings.nodePassword()), this::decide);
         manager = new Manager(
                 name,

@@ -119,7 +119,8 @@ public final class ClusterMember implements ServerCluster {
         this.place = new NodePlace(this.replication);
         this.definitions = new ClusterDefinitions(server, place, ClusterDefinitions.Patience.DEFAULT);
         this.scripts = new ScriptMirror(server, new SocketConnector(torc));
-        this.rules = new RuleChanges(server, place, formats::areCurrent, new SocketConnector(torc), this::commit);
+        this.rules = new RuleChanges(
+                server, place, formats::areCurrent, () -> coordination, new SocketConnector(torc), this::commit);
         this.slots = new MovingSlots(
                 torc,
                 this.replication,

@@ -10,6 +10,7 @@ import dev.torc.store.hashing.Homes;
 import dev.torc.store.hashing.PlacementRules;
 import dev.torc.store.hashing.PlacementRules.Names;
 import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Node;
 import dev.torc.topology.RuleChange;
@@ -22,8 +23,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out TORC PLACEMENT ADD and REMOVE. The rules are part of the topology, so one compare-and-set orders each
@@ -54,6 +57,7 @@ final class RuleChanges {
     private final ServerState server;
     private final NodePlace place;
     private final BooleanSupplier areNodesCurrent;
+    private final Supplier<@Nullable Coordination> tree;
     private final Connector connector;
     private final Committer committer;
     private final Semaphore room = new Semaphore(WAITING_MAX);
@@ -63,11 +67,13 @@ final class RuleChanges {
             ServerState server,
             NodePlace place,
             BooleanSupplier areNodesCurrent,
+            Supplier<@Nullable Coordination> tree,
             Connector connector,
             Committer committer) {
         this.server = server;
         this.place = place;
         this.areNodesCurrent = areNodesCurrent;
+        this.tree = tree;
         this.connector = connector;
         this.committer = committer;
     }
@@ -117,6 +123,7 @@ final class RuleChanges {
 
     private void add(int db, Names names) throws Refusal, InterruptedException {
         requireCurrentNodes();
+        requireCurrentManagers();
         change(
                 rules -> rules.with(db, names),
                 next -> next.overlapping(db, names).getFirst().slot(),
@@ -161,6 +168,14 @@ final class RuleChanges {
                 throw new Refusal(limit.refusal("placement rules", FormatLimit.NONE.level()));
             }
             pause(deadline, "TRYAGAIN the managers have not reported the nodes' versions yet");
+        }
+    }
+
+    /** A manager that is connecting, or whose successor is about to take over, looks like an older one for a moment. */
+    private void requireCurrentManagers() throws Refusal, InterruptedException {
+        long deadline = server.nanoTime() + PATIENCE_NANOS;
+        for (String error; !(error = OlderManagers.refusal(tree.get())).isEmpty(); ) {
+            pause(deadline, error);
         }
     }
 

@@ -16,6 +16,11 @@ public record ActiveManager(String id, boolean confirmsState) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
+    /** Returns the name of the manager that wrote a value. */
+    public static String idIn(byte[] value) {
+        return new String(value, StandardCharsets.US_ASCII).replaceFirst("(?s)torc-manager \\d+ (\\S+).*", "$1");
+    }
+
     public static boolean isConfirmation(byte[] value) {
         return new String(value, StandardCharsets.US_ASCII).startsWith(CONFIRMED);
     }

@@ -28,6 +28,9 @@ public final class Paths {
     /** The prefix of the ephemeral values with each process's {@link Finding findings}. */
     public static final String FINDINGS = "/findings-";
 
+    /** The prefix of the ephemeral values by which managers say that they can read placement rules. */
+    public static final String FOLLOWS_RULES = "/follows-rules-";
+
     private Paths() {}
 
     public static String findingsOfManager(int id) {

@@ -1,6 +1,7 @@
 package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.Build;
 import dev.torc.acceptance.TorcProcess;
@@ -302,12 +303,11 @@ class PlacementRulesTest {
 
     @Nightly
     @Test
-    void rulesWaitUntilNodesAndProxiesAreUpgraded() throws Exception {
+    void rulesWaitUntilAllProcessesAreUpgraded() throws Exception {
         Build.assumeHistory();
         try (TestCluster started = new TestCluster(home, Build.SIXTH, 1, 1, List.of());
                 TorcProcess old = new TorcProcess(home, "proxy")) {
             cluster = started;
-            cluster.manager().launch(Build.TODAY);
             cluster.node(cluster.members(0).getLast()).start(Build.TODAY);
             cluster.awaitComplete();
             cluster.failOver();
@@ -324,8 +324,31 @@ class PlacementRulesTest {
             assertThat(place("ADD", "0", "PREFIX", "queue:").text()).startsWith("OLDNODE the proxy at ");
 
             old.stop();
+            TestCluster.await("the manager is in the way")
+                    .until(() -> place("ADD", "0", "PREFIX", "queue:").text().startsWith("OLDNODE manager-1 "));
+
+            cluster.manager().launch(Build.TODAY);
             TestCluster.await("the rule is accepted")
                     .until(() -> place("ADD", "0", "PREFIX", "queue:").text().equals("OK"));
+        }
+    }
+
+    @Nightly
+    @Test
+    void onlyForceSplitsAShardOfTheLastRelease() throws Exception {
+        Build.assumeHistory();
+        try (TestCluster started = new TestCluster(home, Build.SIXTH, 1, 0, List.of())) {
+            cluster = started;
+            cluster.addNode(Build.SIXTH);
+            TestCluster.await("the new node is a spare")
+                    .until(() -> !cluster.report().idleSpares().isEmpty());
+            String line = "add-shard --replicas=0 --yes --managers=" + cluster.managerServers();
+            assertThatThrownBy(() -> run(new ClusterCommand(), line.split(" ")))
+                    .hasMessageContaining("without placement rules, add --force");
+
+            assertThat(run(new ClusterCommand(), (line + " --force").split(" ")))
+                    .contains("No placement rules are added");
+            assertThat(cluster.topology().shards()).hasSize(2);
         }
     }
 
