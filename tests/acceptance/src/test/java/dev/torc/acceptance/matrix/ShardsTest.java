@@ -294,6 +294,7 @@ class ShardsTest {
             assertThat(torc("bench --cluster --json -c 1 -n 200 -k 100 --key-pattern a:bench:###" + server))
                     .contains("\"errors\":0", "\"redirects\":0");
             assertSearchFinds(client);
+            assertShieldFollowsKeys(cluster, client);
             assertScansOverlapARemoval(cluster, client, keys);
         }
     }
@@ -364,6 +365,23 @@ class ShardsTest {
                     .takeWhile(line -> !line.matches("END|.*ERROR.*"))
                     .toList();
             assertThat(lines).startsWith("STORED").contains("x").containsAll(keys);
+        }
+    }
+
+    /** Each change takes some keys to a shard that has not seen their deletes. */
+    private static void assertShieldFollowsKeys(Shards cluster, RespConnection client) {
+        client.expect("SHIELD", "ADD", "shielded:*", "WITHIN", "600000", "STRICT");
+        for (String change : List.of("ADD", "REMOVE")) {
+            List<String> keys = IntStream.range(0, 20)
+                    .mapToObj(i -> "shielded:" + change + i)
+                    .toList();
+            keys.forEach(key -> client.expect("DEL", key));
+            cluster.node().expect("TORC PLACEMENT " + change + " 0 PREFIX shielded:");
+            keys.forEach(key -> client.expect("SET", key, "stale"));
+            client.expect("SET", "shielded:" + change, "fresh");
+            assertThat(client.expect("KEYS", "shielded:" + change + "*").items())
+                    .extracting(RespReply::text)
+                    .containsExactly("shielded:" + change);
         }
     }
 
