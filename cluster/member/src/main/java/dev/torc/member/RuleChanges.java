@@ -174,8 +174,10 @@ final class RuleChanges {
     /** A manager that is connecting, or whose successor is about to take over, looks like an older one for a moment. */
     private void requireCurrentManagers() throws Refusal, InterruptedException {
         long deadline = server.nanoTime() + PATIENCE_NANOS;
-        for (String error; !(error = OlderManagers.refusal(tree.get())).isEmpty(); ) {
+        String error = OlderManagers.refusal(tree.get());
+        while (!error.isEmpty()) {
             pause(deadline, error);
+            error = OlderManagers.refusal(tree.get());
         }
     }
 
