@@ -91,10 +91,14 @@ class ChartResizeTest {
             upgrade(large, deep);
             awaitSize(cluster, 1, 2);
 
+            await().atMost(PATIENCE).untilAsserted(() -> useKeysTogether(proxy));
+
             upgrade(deep, large); // the last pod comes back with its volume
             assertThat(resizeOutsideKubernetes("--shards", "2")).endsWith("Done.\n");
             assertThat(cluster.look().topology().shards()).hasSize(2);
             assertApart(awaitSize(cluster, 2, 1));
+            assertThat(cluster.look().topology().rules()).contains("queue");
+            useKeysTogether(proxy);
             await().atMost(PATIENCE).until(() -> acknowledged.size() > 300);
         } finally {
             isOver.set(true);
@@ -122,6 +126,13 @@ class ChartResizeTest {
         assertThat(sameSize.awaitEnd()).as(sameSize::log).isZero();
         assertThat(smaller.awaitEnd()).as(smaller::log).isOne();
         assertThat(smaller.log()).contains("no manager runs");
+    }
+
+    private static void useKeysTogether(Pod proxy) throws IOException {
+        try (RespConnection connection = connect(proxy)) {
+            String script = "for i = 1, 20 do redis.call('GET', 'queue:' .. i) end return 'done'";
+            assertThat(connection.call("EVAL", script, "1", "queue:new").text()).isEqualTo("done");
+        }
     }
 
     private static Chart render(int shards, int replicas) throws Exception {

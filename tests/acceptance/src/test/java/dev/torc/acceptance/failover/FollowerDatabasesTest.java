@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules name a spread and a pinned database of a cluster with two shards. */
+/** Rules name a spread and a pinned database of a cluster with two shards, and keys under a placement rule. */
 @Large
 class FollowerDatabasesTest {
     private static final String[] SETTINGS = {"--cluster-databases", "2", "--cluster-whole-databases", "1"};
@@ -57,6 +57,21 @@ class FollowerDatabasesTest {
                 assertThat(sizes(shards)).containsExactly(20, 10, 5);
 
                 postgres.run("TRUNCATE spread, pinned");
+                catchUp(shards);
+                assertThat(sizes(shards)).containsExactly(20, 0, 0);
+
+                // The follower has read the placement before this rule, which takes keys to another shard.
+                fill(shards, "1");
+                one.expect("TORC", "PLACEMENT", "ADD", "1", "PREFIX", "k:");
+                catchUp(shards);
+                TestCluster.await("the moved keys are cleaned up")
+                        .until(() -> sizes(shards).get(1) <= ROWS);
+                fill(shards, "1");
+                postgres.run("INSERT INTO spread SELECT generate_series(1, 12)");
+                catchUp(shards);
+                assertThat(sizes(shards)).containsExactly(20, 8, 0);
+
+                postgres.run("TRUNCATE spread");
                 catchUp(shards);
                 assertThat(sizes(shards)).containsExactly(20, 0, 0);
             }
