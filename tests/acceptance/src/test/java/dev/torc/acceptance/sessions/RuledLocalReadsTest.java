@@ -66,7 +66,9 @@ class RuledLocalReadsTest {
                     long before = served(counters);
                     String value = assertFresh(writer, reader);
                     await().pollInSameThread().until(() -> {
-                        assertThat(KEYS).allMatch(key -> reader.expect("GET", key).text().equals(value));
+                        assertThat(KEYS)
+                                .allMatch(
+                                        key -> reader.expect("GET", key).text().equals(value));
                         return served(counters) > before;
                     });
                 }
