@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ public final class Cluster {
     private final ServerAddress address;
     private final NodeAccess access;
     private final Lookup lookup;
+    private final Supplier<List<Node>> spares;
     private volatile @Nullable SlotMap last;
     private volatile boolean isOutdated;
 
@@ -47,6 +49,12 @@ public final class Cluster {
 
     /** Creates a cluster whose slots are not known by CLUSTER SLOTS. */
     public Cluster(ServerAddress address, NodeAccess access, Lookup lookup) {
+        this(address, access, lookup, List::of);
+    }
+
+    /** @param spares returns further nodes of the cluster, which are asked if no other answers */
+    public Cluster(ServerAddress address, NodeAccess access, Lookup lookup, Supplier<List<Node>> spares) {
+        this.spares = spares;
         this.address = address;
         this.access = access;
         this.lookup = lookup;
@@ -109,7 +117,9 @@ public final class Cluster {
     /** Asks who has which slot now. It asks one node after the other, until one answers. */
     public SlotMap now() throws IOException {
         IOException problem = new IOException("no node is known");
-        for (Node node : nodes()) {
+        Set<Node> nodes = new LinkedHashSet<>(nodes());
+        nodes.addAll(address.group() == null ? spares.get() : List.of());
+        for (Node node : nodes) {
             try {
                 SlotMap map = asKnownBy(address.group() == null ? node : primaryOf(address.group(), node));
                 last = map;

@@ -217,7 +217,7 @@ public final class Commands {
     /** Whether the user can find the nodes without the console's help, as a query has to. */
     public boolean findsNodesAlone() {
         try {
-            new Cluster(cluster().address(), access()).map();
+            new Cluster(cluster().address(), access(), Cluster::ask, cluster()::nodes).map();
             return true;
         } catch (IOException e) {
             return !(e instanceof RefusedException refused && refused.error().startsWith("NOPERM"));

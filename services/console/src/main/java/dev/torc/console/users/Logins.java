@@ -81,7 +81,7 @@ public final class Logins implements AutoCloseable {
     }
 
     private KnownNodes nodesOf(NodeAccess user) {
-        return new KnownNodes(new Cluster(seeds, user, this::slots), () -> watched);
+        return new KnownNodes(new Cluster(seeds, user, this::slots, () -> watched), () -> watched);
     }
 
     /**

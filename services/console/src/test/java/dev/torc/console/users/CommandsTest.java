@@ -59,6 +59,21 @@ class CommandsTest {
     }
 
     @Test
+    void aNewLoginFindsTheClusterWhileItsSeedIsDown() throws IOException {
+        try (FakeServer alive = new FakeServer()) {
+            NodeAccess access = new NodeAccess(null, null);
+            List<Node> watched = List.of(access.node("127.0.0.1", Integer.parseInt(alive.port())));
+            ServerAddress dead = ServerAddress.parse("127.0.0.1:" + FreePort.find());
+            Cluster cluster = new Cluster(dead, access, Cluster::ask, () -> watched);
+
+            new Commands(new KnownNodes(cluster, () -> watched), connections, new HeapBudget(new AtomicLong()))
+                    .run(KEY, "SET", KEY, "v");
+
+            assertThat(alive.entries()).containsKey("k");
+        }
+    }
+
+    @Test
     void theFirstRequestAfterAFailoverFindsTheNextPrimary() throws IOException {
         try (FakeServer next = new FakeServer()) {
             set(Integer.toString(FreePort.find()), next);
