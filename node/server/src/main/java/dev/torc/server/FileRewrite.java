@@ -77,14 +77,15 @@ final class FileRewrite {
         }
     }
 
-    /** Gives a new file the old one's group, and the permissions that the umask has taken from it. */
+    /** Gives a new file the old one's owner and group, and the permissions that the umask has taken from it. */
     private static void copyRights(PosixFileAttributes old, Set<PosixFilePermission> permissions, Path to)
             throws IOException {
         try {
             Files.setAttribute(to, "posix:group", old.group());
             Files.setPosixFilePermissions(to, permissions);
+            Files.setOwner(to, old.owner());
         } catch (FileSystemException e) {
-            // This user is not in that group, or the file system has no such rights. The umask stays in force.
+            // Only root may give a file away. If this user is not in that group either, the umask stays in force.
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,5 +95,14 @@ class RunningProcessTest {
         }
         FileRewrite.replace(file, "requirepass secret\n");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-rw----"));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root")
+    void aFileThatRootRewritesKeepsItsOwner() throws IOException {
+        Path file = Files.writeString(directory.resolve("torc.conf"), "port 7000\n");
+        Files.setAttribute(file, "unix:uid", 4321);
+        FileRewrite.replace(file, "port 7001\n");
+        assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(4321);
     }
 }
