@@ -403,7 +403,13 @@ public final class Collection extends CollectionShapes {
         tree.seek(score, member, length);
         if (tree.leaf() == leaf) { // usual: the tree of names need not change
             long start = tree.start();
-            form.write(moveEntry(start + offset, start + tree.offsetOfSought()), score, member, length, value, valueLength);
+            form.write(
+                    moveEntry(start + offset, start + tree.offsetOfSought()),
+                    score,
+                    member,
+                    length,
+                    value,
+                    valueLength);
             changed = true;
             return;
         }

@@ -60,7 +60,6 @@ public final class Transactions {
     /** Whether the watches outlast the command that ends MULTI: a cross-shard step that has not committed. */
     private boolean keepsWatches;
 
-
     public Transactions(ServerState server, Call call, WriteLog log, Execution execution) {
         this.admission = Admission.of(call);
         this.server = server;

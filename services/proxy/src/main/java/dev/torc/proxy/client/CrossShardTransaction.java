@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *   commit    repeat at the shard's primary         the same; UNCERTAIN if the part's replies are gone
  * </pre>
  *
- * <p>Watched keys stay watched between attempts. The client gets a null reply only if one has changed, or its connection
- * or slot was lost. Each part has a connection of its own, so no postponed command can delay its commit.
+ * <p>Watched keys stay watched between attempts. The client gets a null reply only if one has changed, or its
+ * connection or slot was lost. Each part has a connection of its own, so no postponed command can delay its commit.
  */
 final class CrossShardTransaction {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -89,7 +89,8 @@ final class SentinelCommands {
         }
         Answer out = new Answer(resp3);
         String subcommand = arguments.isEmpty() ? "" : arguments.getFirst().toLowerCase(Locale.ROOT);
-        if (name.equals("acl") || name.equals("client") && Set.of("help", "reply", "unblock").contains(subcommand)) {
+        if (name.equals("acl")
+                || name.equals("client") && Set.of("help", "reply", "unblock").contains(subcommand)) {
             if (Specs.SERVED.get(name + "|" + subcommand) instanceof CommandSpec spec
                     && !spec.allowsArguments(words.size())) {
                 return Answer.error(Rejection.wrongArity(spec));
@@ -213,7 +214,8 @@ final class SentinelCommands {
         static final Map<String, CommandSpec> SERVED =
                 CommandTable.<Boolean>builder().registerRest(true, _ -> true).build().all().stream()
                         .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream()))
-                        .filter(spec -> ARITIES.containsKey(spec.fullName()) || spec.fullName().matches(SUBCOMMANDS))
+                        .filter(spec -> ARITIES.containsKey(spec.fullName())
+                                || spec.fullName().matches(SUBCOMMANDS))
                         .collect(Collectors.toMap(CommandSpec::fullName, spec -> spec, (a, _) -> a, TreeMap::new));
     }
 

@@ -193,8 +193,12 @@ public record PlacementRules(List<Group> groups) {
         List<Group> kept = new ArrayList<>();
         for (Group group : groups) {
             Names names = new Names(
-                    group.names.prefixes.stream().filter(name -> filter.keeps(group.db, name, true)).toList(),
-                    group.names.keys.stream().filter(name -> filter.keeps(group.db, name, false)).toList());
+                    group.names.prefixes.stream()
+                            .filter(name -> filter.keeps(group.db, name, true))
+                            .toList(),
+                    group.names.keys.stream()
+                            .filter(name -> filter.keeps(group.db, name, false))
+                            .toList());
             if (!names.isEmpty()) {
                 kept.add(new Group(group.db, group.slot, names));
             }

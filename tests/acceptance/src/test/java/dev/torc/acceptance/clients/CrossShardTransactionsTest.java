@@ -90,9 +90,13 @@ class CrossShardTransactionsTest {
     void aTransactionWithUnchangedWatchedKeysIsRetried() throws IOException {
         say(nodes.port(1), "MULTI; SET a abandoned; TORC PREPARE holder.1 15495 0 3300");
 
-        assertThat(say(proxy.port(), "WATCH b d; MULTI; SET a 1; SET c 1; EXEC").getLast().wire())
+        assertThat(say(proxy.port(), "WATCH b d; MULTI; SET a 1; SET c 1; EXEC")
+                        .getLast()
+                        .wire())
                 .isEqualTo("*2\r\n+OK\r\n+OK\r\n");
-        assertThat(say(proxy.port(), "MSET b 2 d 2; MULTI; SET a 3; SET c 3; EXEC").getLast().items())
+        assertThat(say(proxy.port(), "MSET b 2 d 2; MULTI; SET a 3; SET c 3; EXEC")
+                        .getLast()
+                        .items())
                 .as("no connection keeps a watch")
                 .hasSize(2);
     }

@@ -96,13 +96,20 @@ class DiscoveryTest {
                 assertThat(torc.call("ACL", "LIST").items())
                         .singleElement()
                         .extracting(RespReply::text)
-                        .isEqualTo(real.call("ACL", "LIST").items().getFirst().text().replace(" sanitize-payload", ""));
+                        .isEqualTo(real.call("ACL", "LIST")
+                                .items()
+                                .getFirst()
+                                .text()
+                                .replace(" sanitize-payload", ""));
                 for (RespConnection each : List.of(torc, real)) {
                     assertThat(each.call("ACL", "GENPASS", "18").text()).matches("\\p{XDigit}{5}");
                     assertThat(each.call("CLIENT", "HELP").wire()).contains("SETNAME");
                     assertThat(each.call("ACL", "CAT", "connection").wire()).contains("client|id");
-                    List<RespReply> cache = each.call("SENTINEL", "INFO-CACHE", "mymaster").items();
-                    int replicas = each.call("SENTINEL", "REPLICAS", "mymaster").items().size();
+                    List<RespReply> cache =
+                            each.call("SENTINEL", "INFO-CACHE", "mymaster").items();
+                    int replicas = each.call("SENTINEL", "REPLICAS", "mymaster")
+                            .items()
+                            .size();
                     assertThat(cache.getFirst().text()).isEqualTo("mymaster");
                     assertThat(cache.getLast().items())
                             .hasSize(1 + replicas)

@@ -139,10 +139,7 @@ final class Side implements AutoCloseable {
 
     /** The nodes behind a proxy notice a closed subscriber after the proxy does, and PUBLISH counts it until then. */
     void awaitSubscribers(Map<String, String> expected) {
-        await().atMost(PATIENCE)
-                .pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .until(this::subscribers, expected::equals);
+        await().atMost(PATIENCE).pollInSameThread().pollDelay(Duration.ZERO).until(this::subscribers, expected::equals);
     }
 
     /** Waits for a reply to CLIENT LIST, because the server notices closed connections at its own pace. */

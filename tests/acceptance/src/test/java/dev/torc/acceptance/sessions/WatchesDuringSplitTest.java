@@ -70,8 +70,13 @@ class WatchesDuringSplitTest {
                 client.expect("EXISTS", job);
                 Thread.sleep(THINKING_MS);
                 List<RespReply> replies = client.callAll(List.of(
-                        List.of("MULTI"), List.of("SET", job, "x"), List.of("ZADD", "queue", "1", job), List.of("EXEC")));
-                assertThat(replies.getLast().wire()).as("%s, after %d ms", job, (System.nanoTime() - startNs) / 1_000_000).isEqualTo("*2\r\n+OK\r\n:1\r\n");
+                        List.of("MULTI"),
+                        List.of("SET", job, "x"),
+                        List.of("ZADD", "queue", "1", job),
+                        List.of("EXEC")));
+                assertThat(replies.getLast().wire())
+                        .as("%s, after %d ms", job, (System.nanoTime() - startNs) / 1_000_000)
+                        .isEqualTo("*2\r\n+OK\r\n:1\r\n");
             }
         }
         return jobs;

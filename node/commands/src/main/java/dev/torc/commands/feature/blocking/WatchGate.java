@@ -37,7 +37,9 @@ public final class WatchGate {
 
     /** Returns false after postponing a client's first WATCH. */
     public boolean admits(Client client) {
-        return !isClosed || WatchedKeys.of(client) != null || waiting.await(client, this::isOpen, CLOSED_MS, server::nanoTime);
+        return !isClosed
+                || WatchedKeys.of(client) != null
+                || waiting.await(client, this::isOpen, CLOSED_MS, server::nanoTime);
     }
 
     private boolean isOpen() {

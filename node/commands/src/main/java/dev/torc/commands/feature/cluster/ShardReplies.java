@@ -68,7 +68,7 @@ final class ShardReplies {
         User user = Users.of(call.server()).limiting(call.client());
         boolean seesAll = user != null
                 && call.server().commands().table().lookupFullName("acl|setuser") instanceof CommandSpec spec
-                        && user.mayRun(spec);
+                && user.mayRun(spec);
         return user == null || seesAll ? homes.text() : homes.text(user::maySeeRule);
     }
 

@@ -34,7 +34,9 @@ record KeyPattern(byte[] glob, boolean reads, boolean writes) {
     /** Returns whether the pattern matches a name, or if it is a prefix, begins with it. */
     boolean covers(byte[] name, boolean isPrefix) {
         return Glob.matches(glob, name, false)
-                || isPrefix && literalLength(glob) >= name.length && Arrays.equals(glob, 0, name.length, name, 0, name.length);
+                || isPrefix
+                        && literalLength(glob) >= name.length
+                        && Arrays.equals(glob, 0, name.length, name, 0, name.length);
     }
 
     /** Returns whether the pattern allows reading every key that has a prefix. */

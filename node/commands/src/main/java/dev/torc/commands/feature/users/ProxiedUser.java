@@ -10,8 +10,8 @@ import dev.torc.protocol.reply.Errors;
 
 /**
  * TORC AS: a proxy has checked its client's password and continues as that client's user. The server then checks each
- * command as if the client were connected to it. Only users with the right to create users may do this. A
- * replica adds FETCH, which refuses any command or transaction whose script tries to write.
+ * command as if the client were connected to it. Only users with the right to create users may do this. A replica adds
+ * FETCH, which refuses any command or transaction whose script tries to write.
  */
 final class ProxiedUser {
     private ProxiedUser() {}
