@@ -3,6 +3,8 @@ package dev.torc.app.cluster;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.app.growth.KeyUsage;
+import dev.torc.commands.feature.combinations.NamePattern;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
@@ -13,14 +15,15 @@ import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
 import dev.torc.terminal.UsageException;
-import dev.torc.terminal.VisibleText;
 import dev.torc.topology.Node;
 import dev.torc.topology.RuleChange;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -30,6 +33,8 @@ import picocli.CommandLine.Option;
         name = "placement",
         description = "Show or change the rules that keep keys together on one shard.",
         footer = {
+            "",
+            "In a prefix or key, \\xNN stands for a byte.",
             "",
             "Examples:",
             "  torc cluster placement add --prefix queue: --key schedule",
@@ -73,9 +78,7 @@ final class PlacementCommands extends CommandGroup {
     }
 
     private static String quoted(List<String> names) {
-        return decoded(names).stream()
-                .map(name -> "'" + VisibleText.of(name) + "'")
-                .collect(Collectors.joining(" "));
+        return names.stream().map(NamePattern::quote).collect(Collectors.joining(" "));
     }
 
     private static List<String> decoded(List<String> names) {
@@ -134,7 +137,7 @@ final class PlacementCommands extends CommandGroup {
 
     abstract static class Change extends Action {
         @Option(names = "--database", paramLabel = "N", description = "the database (default: 0)")
-        private int database;
+        int database;
 
         @Option(names = "--prefix", paramLabel = "PREFIX", description = "keys that begin with it; '' for all keys")
         private List<String> prefixes = new ArrayList<>();
@@ -142,13 +145,21 @@ final class PlacementCommands extends CommandGroup {
         @Option(names = "--key", paramLabel = "KEY", description = "the key with exactly this name")
         private List<String> keys = new ArrayList<>();
 
+        List<NamePattern> patterns() {
+            return Stream.concat(
+                            prefixes.stream().map(NamePattern::unescape).map(NamePattern::prefix),
+                            keys.stream().map(NamePattern::unescape).map(NamePattern::key))
+                    .toList();
+        }
+
         int send(String action, ClusterObserver observer, ClusterReport report) throws IOException {
             if (prefixes.isEmpty() && keys.isEmpty()) {
                 throw new UsageException("no keys are named (expected: --prefix or --key)");
             }
             List<Object> words = new ArrayList<>(List.of("TORC", "PLACEMENT", action, database));
-            prefixes.forEach(prefix -> words.addAll(List.of("PREFIX", prefix.getBytes(UTF_8))));
-            keys.forEach(key -> words.addAll(List.of("KEY", key.getBytes(UTF_8))));
+            patterns()
+                    .forEach(each ->
+                            words.addAll(List.of(each.kind().name(), each.text().getBytes(ISO_8859_1))));
             return ask(words, observer, report);
         }
     }
@@ -163,8 +174,21 @@ final class PlacementCommands extends CommandGroup {
 
     @Command(name = "add", description = "Keep the keys with these prefixes and names together on one shard.")
     static final class Add extends Change {
+        @Option(names = "--force", description = "add the rule even if most of the data would move to one shard")
+        private boolean isForced;
+
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
+            List<Node> primaries = report.topology().shards().stream()
+                    .map(report.topology()::primary)
+                    .filter(NodeSettings.running(report)::contains)
+                    .toList();
+            if (!isForced && primaries.size() > 1) {
+                Optional<String> objection = KeyUsage.objection(primaries, access.nodes(), database, patterns());
+                if (objection.isPresent()) {
+                    throw new IOException(objection.get() + "\nNothing was changed. To add it anyway, add --force");
+                }
+            }
             return send("ADD", observer, report);
         }
     }

@@ -2,6 +2,7 @@ package dev.torc.app.cluster;
 
 import dev.torc.app.growth.KeyUsage;
 import dev.torc.app.growth.KeyUsage.OldNodeException;
+import dev.torc.app.growth.MissingRule;
 import dev.torc.app.growth.SplitPlan;
 import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.NodeAccess;
@@ -23,7 +24,7 @@ final class SecondShard {
     @Option(names = "--yes", description = "split the only shard without asking; required without a terminal")
     private boolean isConfirmed;
 
-    @Option(names = "--force", description = "split the only shard even if little would spread")
+    @Option(names = "--force", description = "continue even if little would spread, or a client would fail")
     private boolean isForced;
 
     static boolean isNext(ClusterReport report) {
@@ -52,6 +53,7 @@ final class SecondShard {
      */
     @Nullable SplitPlan prepare(ClusterReport report, NodeAccess access, Terminal terminal, boolean isDryRun) throws IOException {
         if (!isNext(report)) {
+            checkKeysTogetherByChance(report, access);
             return null;
         }
         KeyUsage usage = usage(report, access);
@@ -82,6 +84,15 @@ final class SecondShard {
             }
         }
         return plan;
+    }
+
+    private void checkKeysTogetherByChance(ClusterReport report, NodeAccess access) throws IOException {
+        List<Node> nodes = isForced ? List.of() : NodeSettings.running(report);
+        for (MissingRule missing : nodes.isEmpty() ? List.<MissingRule>of() : KeyUsage.missingRules(nodes, access)) {
+            if (missing.errors() == 0) {
+                throw new IOException(missing.text() + "\nNothing was changed. To continue anyway, add --force");
+            }
+        }
     }
 
     private @Nullable SplitPlan plan(KeyUsage usage, Terminal terminal) throws IOException {

@@ -12,14 +12,17 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.terminal.Quantity;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -110,7 +113,27 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
         Work.together(nodes, node -> missingRules(node, access), () -> {}).stream()
                 .flatMap(List::stream)
                 .forEach(each -> byId.merge(each.combination().id(), each, MissingRule::plus));
-        return List.copyOf(byId.values());
+        return byId.values().stream()
+                .sorted(Comparator.comparingLong(MissingRule::errors).reversed())
+                .toList();
+    }
+
+    /** Returns why some keys should not get a rule: little of the cluster's data would spread. */
+    public static Optional<String> objection(List<Node> primaries, NodeAccess access, int db, List<NamePattern> keys)
+            throws IOException {
+        long held = 0;
+        long total = 0;
+        for (Node node : primaries) {
+            try (NodeClient client = access.connect(node, ANSWER_MS)) {
+                MemoryUse memory = memory(client, List.of(), List.of());
+                held += memory.bytes(db, keys);
+                total += memory.totalBytes();
+            }
+        }
+        return held >= SplitPlan.TELLING_BYTES && total - held <= SplitPlan.LITTLE_SHARE * total
+                ? Optional.of("little would spread: the rule would put about " + Quantity.written((double) held)
+                        + " of " + Quantity.written((double) total) + " on one shard")
+                : Optional.empty();
     }
 
     private static List<MissingRule> missingRules(Node node, NodeAccess access) {
@@ -120,6 +143,9 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
                             combination(item),
                             field(item, "count").integer(),
                             field(item, "age").integer()));
+            client.call("TORC", "COMBINATIONS", "LIST").items(KeyUsage::combination).stream()
+                    .filter(each -> each.need() == Need.BY_CHANCE)
+                    .forEach(each -> refused.add(new MissingRule(each, 0, 0)));
             for (Rule rule : refused.isEmpty() ? List.<Rule>of() : rules(client)) {
                 refused.removeIf(each -> rule.covers(each.combination()));
             }

@@ -53,6 +53,9 @@ record MemoryUse(List<Row> rows, Map<Name, Long> keyBytes) {
     }
 
     private static boolean includes(NamePattern key, Row row) {
+        if (key.kind() == Kind.UNPREFIXED) {
+            return true;
+        }
         if (row.start.isEmpty()) {
             return key.equals(NamePattern.ALL) || (key.kind() != Kind.KEY && NamePattern.IDENTIFIERS.includes(key));
         }

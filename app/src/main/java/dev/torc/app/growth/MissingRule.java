@@ -5,7 +5,7 @@ import dev.torc.commands.feature.combinations.NamePattern;
 import dev.torc.terminal.Json;
 import dev.torc.text.Plural;
 
-/** Keys that have got CROSSSLOT, and that no rule keeps together. */
+/** Keys that no rule keeps together. They have got CROSSSLOT, or will get it once they move apart. */
 public record MissingRule(Combination combination, long errors, long ageSeconds) {
     MissingRule plus(MissingRule other) {
         MissingRule latest = ageSeconds <= other.ageSeconds ? this : other;
@@ -13,9 +13,12 @@ public record MissingRule(Combination combination, long errors, long ageSeconds)
     }
 
     public String text() {
-        return combination.origin() + " got CROSSSLOT " + Plural.grouped(errors, "time") + ", most recently "
-                + Plural.grouped(ageSeconds, "second") + " ago.\n  To keep its keys on one shard: "
-                + combination.remedy() + "\n  To dismiss this: torc cluster combinations --forget " + combination.id();
+        String problem = errors == 0
+                ? " uses keys that are on one shard only by chance, and can fail when slots migrate"
+                : " got CROSSSLOT " + Plural.grouped(errors, "time") + ", most recently "
+                        + Plural.grouped(ageSeconds, "second") + " ago";
+        return combination.origin() + problem + ".\n  To keep its keys on one shard: " + combination.remedy()
+                + "\n  To dismiss this: torc cluster combinations --forget " + combination.id();
     }
 
     public Json data() {

@@ -46,7 +46,7 @@ record Rule(int db, List<NamePattern> keys, List<Combination> causes) {
         List<NamePattern> shown = new ArrayList<>(keys);
         if (shown.containsAll(RuleDerivation.DIGITS)) {
             shown.removeIf(
-                    key -> key.kind() == NamePattern.Kind.PREFIX && key.text().matches("[0-9a-f]{1,8}"));
+                    key -> key.kind() == NamePattern.Kind.PREFIX && key.text().matches("[0-9a-fA-F]{1,8}"));
             shown.add(NamePattern.IDENTIFIERS);
         }
         return shown.stream().limit(SHOWN_KEYS).map(NamePattern::toString).collect(joining(", "))

@@ -144,10 +144,12 @@ final class RuleDerivation {
         return rules.stream().anyMatch(rule -> rule.overlaps(ofTagged) && !rule.covers(concrete));
     }
 
-    /** Replaces {@link NamePattern#IDENTIFIERS} by prefixes. */
+    /** Replaces {@link NamePattern#IDENTIFIERS} and {@link NamePattern#UNPREFIXED} by prefixes. */
     private Combination concrete(Combination combination) {
         List<NamePattern> keys = new ArrayList<>(combination.keys());
-        if (keys.remove(NamePattern.IDENTIFIERS)) {
+        if (keys.contains(NamePattern.UNPREFIXED)) {
+            keys = List.of(NamePattern.ALL);
+        } else if (keys.remove(NamePattern.IDENTIFIERS)) {
             List<String> spared = Stream.concat(
                             memory.starts(combination.db()),
                             combinations.stream()
@@ -155,7 +157,9 @@ final class RuleDerivation {
                                     .flatMap(each -> each.keys().stream().map(NamePattern::text)))
                     .toList();
             keys.addAll(DIGITS);
-            "abcdef".chars().forEach(letter -> addDigests(Character.toString(letter), spared, keys));
+            for (char letter : "abcdefABCDEF".toCharArray()) {
+                addDigests(Character.toString(letter), spared, keys);
+            }
         }
         return new Combination(combination.db(), combination.need(), keys, combination.command(), combination.client());
     }
@@ -165,7 +169,8 @@ final class RuleDerivation {
         if (start.length() == NamePattern.DIGEST_BYTES || spared.stream().noneMatch(name -> name.startsWith(start))) {
             to.add(NamePattern.prefix(start));
         } else {
-            IntStream.range(0, 16).forEach(digit -> addDigests(start + Integer.toHexString(digit), spared, to));
+            String digits = Character.isUpperCase(start.charAt(0)) ? "0123456789ABCDEF" : "0123456789abcdef";
+            digits.chars().forEach(digit -> addDigests(start + (char) digit, spared, to));
         }
     }
 }

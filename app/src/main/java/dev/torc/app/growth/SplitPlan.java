@@ -13,10 +13,10 @@ import java.util.Optional;
 /** The placement rules with which a cluster's only shard can be split, and how much memory will then spread. */
 public final class SplitPlan {
     /** A split is pointless if at most this share of the memory spreads. */
-    private static final double LITTLE_SHARE = 0.25;
+    static final double LITTLE_SHARE = 0.25;
 
     /** Less data than this says nothing about a cluster's future. */
-    private static final long TELLING_BYTES = 1 << 20;
+    static final long TELLING_BYTES = 1 << 20;
 
     private final List<Rule> before;
     private final List<Rule> after;
@@ -55,7 +55,8 @@ public final class SplitPlan {
     private Combination mainCause(List<Combination> causes) {
         return causes.stream()
                 .max(Comparator.<Combination>comparingLong(cause -> memory.bytes(cause.db(), cause.keys()))
-                        .thenComparing(cause -> cause.keys().contains(NamePattern.ALL)))
+                        .thenComparing(cause -> cause.keys().contains(NamePattern.ALL)
+                                || cause.keys().contains(NamePattern.UNPREFIXED)))
                 .orElseThrow();
     }
 

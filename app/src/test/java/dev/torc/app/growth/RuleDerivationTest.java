@@ -8,6 +8,7 @@ import dev.torc.commands.feature.combinations.NamePattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
@@ -128,10 +129,21 @@ class RuleDerivationTest {
         assertThat(rules()).containsExactly("names that begin with an identifier", "bull:*");
         List<NamePattern> keys = plan().added().getFirst().keys();
         Random random = new Random(1);
-        assertThat(Stream.generate(() -> NamePattern.key(new UUID(random.nextLong(), 0) + ".reply"))
+        assertThat(Stream.generate(() -> new UUID(random.nextLong(), 0) + ".reply")
+                        .flatMap(name -> Stream.of(name, name.toUpperCase(Locale.ROOT)))
+                        .map(NamePattern::key)
                         .limit(10_000))
                 .allMatch(name -> keys.stream().anyMatch(key -> key.includes(name)));
         assertThat(plan().stayingBytes()).isZero();
+    }
+
+    @Test
+    void namesWithoutAPrefixNeedTheWholeDatabase() {
+        cache("page:", 100 * MB);
+        use(Need.ONE_SHARD, "queue:high", "queue:low");
+        Combination culprit = use(Need.ONE_SHARD, "V1StGXR8_Z5jdHi6B-myT", "done");
+        assertThat(rules()).containsExactly("all keys");
+        assertThat(plan().objection().orElseThrow()).contains("names without a prefix", "--forget " + culprit.id());
     }
 
     @Test

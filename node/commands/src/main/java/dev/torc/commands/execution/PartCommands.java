@@ -21,8 +21,7 @@ import java.util.Objects;
  * command is its number of words and then each word's length and bytes. Numbers have four bytes, big-endian.
  */
 final class PartCommands {
-    /** Half of the shard's budget, so that one part cannot keep all others out. */
-    private static final int BYTES_MAX = TransactionNotes.BYTES_MAX / 2;
+    private static final int BYTES_MAX = TransactionNotes.COMMAND_BYTES_MAX;
 
     private static final String TOO_LARGE = "EXECABORT Transaction discarded because of: its commands for one shard are"
             + " too large (expected: at most " + (BYTES_MAX >> 20) + " MB, or keys with one hash tag)";

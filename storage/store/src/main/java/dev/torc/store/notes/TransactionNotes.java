@@ -42,6 +42,9 @@ public final class TransactionNotes {
     /** Maximum heap that they take together, in bytes. */
     public static final int BYTES_MAX = 16 << 20;
 
+    /** The limit for one part's commands, so that it cannot keep all others out. */
+    public static final int COMMAND_BYTES_MAX = BYTES_MAX / 2;
+
     private static final String DATA = WORD + "data ";
     private static final int PIECE = Notes.TEXT_MAX - DATA.length();
     private static final int PARTICIPANT_BYTES = 24;

@@ -44,6 +44,12 @@ public final class PrefixReader {
         return prefix(db);
     }
 
+    /** Returns false if a key's prefix is only the star. */
+    public boolean hasPrefix(long key, int keyLength) {
+        read(key, keyLength);
+        return length != 1 || text[0] != '*';
+    }
+
     /** Returns the bit that stands for the last key in {@link PrefixTotals.Sums#saw}. */
     public long keyBit() {
         return parts.nameBit();

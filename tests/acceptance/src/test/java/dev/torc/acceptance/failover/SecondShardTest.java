@@ -82,6 +82,16 @@ class SecondShardTest {
                 cluster,
                 "SELECT INSIDE MULTI",
                 client -> client.callAll(List.of(List.of("MULTI"), List.of("SELECT", "1"), List.of("EXEC"))));
+        assertStopsTheSplit(
+                cluster,
+                "SCRIPT LOAD INSIDE MULTI",
+                client -> client.callAll(
+                        List.of(List.of("MULTI"), List.of("SCRIPT", "LOAD", "return 1"), List.of("EXEC"))));
+        assertStopsTheSplit(cluster, "MULTI OF OVER 8 MB", client -> {
+            client.expect("MULTI");
+            IntStream.range(0, 9).forEach(i -> client.expect("SETEX", "big:" + i, "1", "x".repeat(1 << 20)));
+            client.expect("EXEC");
+        });
     }
 
     @Test
@@ -121,6 +131,14 @@ class SecondShardTest {
                 assertThat(later.call("EVAL", undeclared, "1", "users").text())
                         .contains("CROSSSLOT", "torc cluster placement add --prefix user: --key users");
                 assertThat(cluster.torc(0, "status")).contains("GET in EVAL", "--prefix user:");
+
+                String lucky = "for i = 1, 100 do redis.pcall('GET', 'seat:' .. i) end";
+                later.expect("EVAL", lucky, "1", "seats");
+                assertThat(cluster.torc(1, "resize --shards=3 --replicas=0 --dry-run"))
+                        .contains("only by chance");
+
+                assertThat(cluster.torc(1, "placement add --prefix cache:")).contains("little would spread", "--force");
+                assertThat(cluster.torc(0, "placement add --key a\\x00\\xff")).contains("'a\\x00\\xff'");
             }
         }
     }

@@ -26,6 +26,8 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
          * The keys of a {@link #ONE_SLOT} combination that have a hash tag. They follow the tag unless a rule has them.
          */
         HASH_TAG,
+        /** With several shards, a script used an undeclared key of another slot, which was on its shard by chance. */
+        BY_CHANCE,
         /** A frequent transaction uses these keys, and is faster within one shard. */
         SPEED,
         /** A script has scanned, flushed or invalidated the database, or SORT has followed a pattern. */

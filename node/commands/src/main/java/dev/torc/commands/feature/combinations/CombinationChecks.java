@@ -5,8 +5,11 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.client.KeptRequest;
+import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.SortOptions;
@@ -16,6 +19,7 @@ import dev.torc.commands.feature.combinations.Combination.Need;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Hasher;
+import dev.torc.store.notes.TransactionNotes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +40,22 @@ public final class CombinationChecks {
     private static final StateKey<Call, CombinationChecks> KEY = new StateKey<>(CombinationChecks::new);
 
     /** A proxy's session can use these in ways that its shared connections to several shards cannot. */
-    private static final Set<String> OF_SESSIONS = Set.of("swapdb", "select", "scan", "client|tracking");
+    private static final Set<String> OF_SESSIONS = Set.of("swapdb", "client|tracking");
+
+    /** A proxy with several shards answers these itself, or walks the shards for them. */
+    private static final Set<String> OF_PROXIES = Set.of(
+            "auth",
+            "client",
+            "cluster",
+            "commandlog",
+            "hello",
+            "readonly",
+            "readwrite",
+            "scan",
+            "select",
+            "slowlog",
+            "wait",
+            "waitaof");
 
     private static final int SCRIPT_NAME_BYTES = 40;
     private static final long NO_KEY = 0;
@@ -56,6 +75,7 @@ public final class CombinationChecks {
     private int scriptDb;
     private int firstKeyLength;
     private long firstKeyHash;
+    private int firstKeyHome;
 
     private CombinationChecks(Call call) {
         this.call = call;
@@ -76,7 +96,7 @@ public final class CombinationChecks {
     /** Returns the check for the commands of scripts. */
     public static AdmissionCheck inScripts(Call call) {
         CombinationChecks checks = call.states().get(KEY);
-        return checks.observing(CombinationChecks::hasKeys, checks::checkInScript);
+        return checks.observing(spec -> hasKeys(spec) || spec.name().equals("spublish"), checks::checkInScript);
     }
 
     /**
@@ -119,10 +139,24 @@ public final class CombinationChecks {
         boolean hasSeveral = (hasKeys(spec) && registry.locking(spec) != Locking.KEY) || spec.mayTouchUnnamedKeys();
         return spec.name().equals("exec")
                 || OF_SESSIONS.contains(spec.fullName())
+                || failsInsideMulti(spec)
                 || (hasSeveral
                         && !spec.has(Trait.DIVISIBLE)
                         && !spec.isAdmin()
                         && !spec.name().equals("watch"));
+    }
+
+    /** Whether a proxy with several shards cannot run a command in a transaction. */
+    private static boolean failsInsideMulti(CommandSpec spec) {
+        boolean isForAll =
+                spec.tips().contains("request_policy:all_shards") || spec.tips().contains("request_policy:all_nodes");
+        boolean isDivided = spec.in(AclCategory.KEYSPACE) || spec.has(Trait.INVALIDATES);
+        return OF_PROXIES.contains(
+                        Objects.requireNonNullElse(spec.container(), spec).name())
+                || (isForAll
+                        && !isDivided
+                        && !spec.name().equals("ping")
+                        && !spec.name().equals("info"));
     }
 
     private boolean hasOneShard() {
@@ -138,12 +172,8 @@ public final class CombinationChecks {
         if (!hasOneShard()) {
             return;
         }
-        if (OF_SESSIONS.contains(spec.fullName())) {
-            observeSession(spec);
-            return;
-        }
         if (!hasKeys(spec)) {
-            transactions.observe(used);
+            observeSession(spec);
             return;
         }
         if (call.client().transaction() != null) {
@@ -179,16 +209,37 @@ public final class CombinationChecks {
     }
 
     private void observeSession(CommandSpec spec) {
-        String cause = switch (spec.name()) {
-            case "select" -> call.client().transaction() == null ? null : "select inside multi";
-            case "scan" -> call.client().transaction() == null ? null : "scan inside multi";
-            case "tracking" -> unsharedTracking();
-            default -> spec.name();
-        };
+        Transaction transaction = call.client().transaction();
+        String cause = null;
+        if (spec.name().equals("exec")) {
+            if (transaction != null && !transaction.isAborted()) {
+                transactions.observe(transaction, used);
+                cause = isTooLarge(transaction)
+                        ? "multi of over " + (TransactionNotes.COMMAND_BYTES_MAX >> 20) + " MB"
+                        : null;
+            }
+        } else if (transaction != null && failsInsideMulti(spec)) {
+            cause = spec.fullName() + " inside multi";
+        } else if (OF_SESSIONS.contains(spec.fullName())) {
+            cause = spec.name().equals("tracking") ? unsharedTracking() : spec.name();
+        }
         if (cause != null && call.client().hosted() != null) {
             used.clear();
             record(Need.ONLY_SHARD, cause);
         }
+    }
+
+    private static boolean isTooLarge(Transaction transaction) {
+        if (transaction.bytes() <= TransactionNotes.COMMAND_BYTES_MAX) {
+            return false;
+        }
+        int slot = Hasher.slot(KeptRequest.keyHash(transaction.first()));
+        for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
+            if (KeptRequest.keyHash(at) == 0 || Hasher.slot(KeptRequest.keyHash(at)) != slot) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private @Nullable String unsharedTracking() {
@@ -211,6 +262,7 @@ public final class CombinationChecks {
         if (call.keys().count() > 0) {
             int first = call.keys().position(0);
             firstKeyHash = call.hash(first);
+            firstKeyHome = call.home(first);
             firstKeyLength = Math.min(call.length(first), UsedKeys.NAME_BYTES);
             Memory.copy(call.address(first), firstKey.address(), firstKeyLength);
         }
@@ -218,6 +270,12 @@ public final class CombinationChecks {
 
     private Verdict checkInScript(long hash) {
         CommandSpec spec = call.spec();
+        if (spec.name().equals("spublish")) {
+            if (Hasher.slot(call.hash(1)) != Hasher.slot(firstKeyHash)) {
+                observeScript(call, Need.ONLY_SHARD, spec.name());
+            }
+            return Verdict.RUN;
+        }
         boolean isFirstKey = hash == firstKeyHash && registry.locking(spec) == Locking.KEY;
         if ((isFirstKey && !spec.mayTouchUnnamedKeys() && call.db() == scriptDb)
                 || call.keys().count() == 0) {
@@ -251,6 +309,12 @@ public final class CombinationChecks {
                 Refusals.of(call.server()).addOwn(refused);
                 return Verdict.refuse("ERR Script attempted to access a non local key in a cluster node"
                         + " (CROSSSLOT). Run: " + refused.remedy());
+            }
+            if (firstKeyHash != NO_KEY && call.home(key) != firstKeyHome) {
+                used.clear();
+                used.addKey(firstKey.address(), firstKeyLength);
+                used.addKey(call.address(key), call.length(key));
+                record(Need.BY_CHANCE);
             }
         }
         return Verdict.RUN;

@@ -49,6 +49,7 @@ final class CombinationTable {
     private final List<Combination> combinations;
     private final Entry[] entries;
     private final BitSet ofIdentifiers = new BitSet();
+    private final BitSet ofUnprefixed = new BitSet();
     private final BitSet[] byDatabase;
     private final Map<Need, BitSet> satisfying = new EnumMap<>(Need.class);
 
@@ -71,6 +72,7 @@ final class CombinationTable {
                     case PREFIX -> entry.ofLongerNames.set(i);
                     case KEY -> entry.ofName.set(i);
                     case IDENTIFIER -> ofIdentifiers.set(i);
+                    case UNPREFIXED -> ofUnprefixed.set(i);
                 }
             }
         }
@@ -131,12 +133,17 @@ final class CombinationTable {
         }
     }
 
+    boolean hasUnprefixed() {
+        return !ofUnprefixed.isEmpty();
+    }
+
     /**
      * Keeps the candidates that include a name.
      *
+     * @param isUnprefixed matters only if {@link #hasUnprefixed}
      * @param scratch any set, which is overwritten
      */
-    void narrow(BitSet candidates, byte[] name, int length, BitSet scratch) {
+    void narrow(BitSet candidates, byte[] name, int length, boolean isUnprefixed, BitSet scratch) {
         int low = 0;
         for (int high = entries.length - 1; low < high; ) {
             int middle = (low + high + 1) >>> 1;
@@ -152,6 +159,8 @@ final class CombinationTable {
         scratch.or(entry.text.length == length ? entry.ofName : entry.ofLongerNames);
         if (NamePattern.beginsWithIdentifier(name, length)) {
             scratch.or(ofIdentifiers);
+        } else if (isUnprefixed) {
+            scratch.or(ofUnprefixed);
         }
         candidates.and(scratch);
     }

@@ -36,9 +36,8 @@ final class FrequentTransactions {
     }
 
     /** Observes the transaction that the call's EXEC is about to run. */
-    void observe(UsedKeys used) {
-        Transaction transaction = call.client().transaction();
-        if (transaction == null || transaction.isAborted() || transaction.count() > MAX_COMMANDS) {
+    void observe(Transaction transaction, UsedKeys used) {
+        if (transaction.count() > MAX_COMMANDS) {
             return;
         }
         long fingerprint = call.db();
@@ -46,7 +45,7 @@ final class FrequentTransactions {
         boolean spansSlots = false;
         for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
             long hash = KeptRequest.keyHash(at);
-            if (hash != 0) {
+            if (hasKey(at)) {
                 spansSlots |= slot >= 0 && slot != Hasher.slot(hash);
                 slot = Hasher.slot(hash);
                 fingerprint = 31 * fingerprint + hash;
@@ -59,6 +58,11 @@ final class FrequentTransactions {
                 && !used.areKnown(combinations.table(), call.db(), Need.SPEED)) {
             combinations.add(used.toCombination(call.db(), Need.SPEED, "MULTI", call.client()));
         }
+    }
+
+    private boolean hasKey(long request) {
+        return KeptRequest.keyHash(request) != 0
+                && call.server().commands().spec(KeptRequest.specIndex(request)).firstKey() > 0;
     }
 
     /** Counts by majority vote, so that transactions on changing keys do not displace a frequent one. */
@@ -83,7 +87,7 @@ final class FrequentTransactions {
             if (KeptRequest.count(at) > MAX_ARGUMENTS || spec.name().equals("select")) {
                 return false;
             }
-            if (KeptRequest.keyHash(at) != 0) {
+            if (hasKey(at)) {
                 KeptRequest.find(at, addresses, lengths);
                 if (lengths[spec.firstKey()] > NamePattern.MAX_BYTES) {
                     return false;

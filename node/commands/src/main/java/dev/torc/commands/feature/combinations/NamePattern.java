@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -20,8 +21,13 @@ import java.util.regex.Pattern;
 public record NamePattern(Kind kind, String text) implements Comparable<NamePattern> {
     public enum Kind {
         PREFIX,
-        /** All names that begin with a digit or with {@link #DIGEST_BYTES} hexadecimal digits. The text is empty. */
+        /** Names that begin with a digit or {@link #DIGEST_BYTES} hexadecimal digits of one case. The text is empty. */
         IDENTIFIER,
+        /**
+         * Other names without a prefix, such as random tokens. The text is empty. Their rule covers all keys, but they
+         * include no other pattern, so forgetting them leaves the rest of the record intact.
+         */
+        UNPREFIXED,
         KEY
     }
 
@@ -31,10 +37,12 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
     public static final int DIGEST_BYTES = 8;
     public static final NamePattern ALL = prefix("");
     public static final NamePattern IDENTIFIERS = new NamePattern(Kind.IDENTIFIER, "");
+    public static final NamePattern UNPREFIXED = new NamePattern(Kind.UNPREFIXED, "");
 
     /** One digit after a word or after control characters numbers a few variants of a name, and is no identifier. */
     private static final Pattern VARIANT = Pattern.compile("((?<=[ -~])[\\x00-\\x1F]{1,2}|(?<=[g-zG-Z]))\\d\\z");
 
+    private static final Pattern ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
     private static final Pattern SHELL_WORD = Pattern.compile("\\w[\\w.:/@%+-]*");
     private static final Comparator<NamePattern> ORDER =
             Comparator.comparing(NamePattern::text).thenComparing(NamePattern::kind);
@@ -61,7 +69,8 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
         if (name.length() <= MAX_BYTES && !hasIdentifier(words)) {
             return key(name);
         }
-        return prefix(name.substring(0, Math.min(prefix.starts().getFirst().length, MAX_BYTES)));
+        int length = Math.min(prefix.starts().getFirst().length, MAX_BYTES);
+        return length == 0 ? UNPREFIXED : prefix(name.substring(0, length));
     }
 
     private static boolean hasIdentifier(String name) {
@@ -78,11 +87,15 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
     }
 
     static boolean beginsWithIdentifier(byte[] name, int length) {
+        return length > 0 && (isDigit(name[0]) || isDigest(name, length, 'a') || isDigest(name, length, 'A'));
+    }
+
+    private static boolean isDigest(byte[] name, int length, char ten) {
         int at = 0;
-        while (at < Math.min(length, DIGEST_BYTES) && (isDigit(name[at]) || (name[at] >= 'a' && name[at] <= 'f'))) {
+        while (at < Math.min(length, DIGEST_BYTES) && (isDigit(name[at]) || (name[at] >= ten && name[at] < ten + 6))) {
             at++;
         }
-        return at == DIGEST_BYTES || (at > 0 && isDigit(name[0]));
+        return at == DIGEST_BYTES;
     }
 
     private static boolean isDigit(byte b) {
@@ -109,12 +122,12 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
         return switch (kind) {
             case PREFIX -> other.text.startsWith(text);
             case IDENTIFIER -> equals(other) || beginsWithIdentifier(bytes(other.text), other.text.length());
-            case KEY -> equals(other);
+            case UNPREFIXED, KEY -> equals(other);
         };
     }
 
     public boolean overlaps(NamePattern other) {
-        return includes(other) || other.includes(this);
+        return includes(other) || other.includes(this) || kind == Kind.UNPREFIXED || other.kind == Kind.UNPREFIXED;
     }
 
     /** Returns the pattern as one word of a command or reply, such as {@code prefix queue:}. */
@@ -138,14 +151,22 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
     }
 
     private String quoted() {
-        if (SHELL_WORD.matcher(text).matches()) {
-            return text;
-        }
+        return SHELL_WORD.matcher(text).matches() ? text : quote(text);
+    }
+
+    /** Quotes a name for a shell, in printable ASCII. A shell cannot pass every byte, so {@link #unescape} decodes. */
+    public static String quote(String text) {
         StringBuilder escaped = new StringBuilder();
         text.chars()
                 .forEach(c -> escaped.append(
                         c < ' ' || c > '~' || c == '\'' || c == '\\' ? "\\x%02x".formatted(c) : Character.toString(c)));
-        return (escaped.length() == text.length() ? "'" : "$'") + escaped + "'";
+        return "'" + escaped + "'";
+    }
+
+    /** Returns the name that a command-line argument stands for, with one character for each byte. */
+    public static String unescape(String argument) {
+        return ESCAPE.matcher(new String(argument.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+                .replaceAll(hex -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(hex.group(1), 16))));
     }
 
     @Override
@@ -159,6 +180,7 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
         return switch (kind) {
             case PREFIX -> text.isEmpty() ? "all keys" : quoted() + "*";
             case IDENTIFIER -> "names that begin with an identifier";
+            case UNPREFIXED -> "names without a prefix";
             case KEY -> text.isEmpty() ? "(scripts without KEYS)" : quoted();
         };
     }

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.combinations;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.combinations.Combination.Need;
 import dev.torc.memory.Memory;
+import dev.torc.store.prefixes.PrefixReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -21,6 +22,7 @@ final class UsedKeys {
     private static final int MAX_PATTERNS = 128;
 
     private final byte[] name = new byte[NAME_BYTES];
+    private final PrefixReader prefixes = new PrefixReader();
     private final BitSet candidates = new BitSet();
     private final BitSet scratch = new BitSet();
     private long[] addresses = new long[USUAL_KEYS];
@@ -83,7 +85,8 @@ final class UsedKeys {
         table.select(candidates, db, need);
         for (int i = 0; i < count && !candidates.isEmpty(); i++) {
             Memory.copy(addresses[i], name, 0, lengths[i]);
-            table.narrow(candidates, name, lengths[i], scratch);
+            boolean isUnprefixed = table.hasUnprefixed() && !prefixes.hasPrefix(addresses[i], lengths[i]);
+            table.narrow(candidates, name, lengths[i], isUnprefixed, scratch);
         }
         return !candidates.isEmpty();
     }

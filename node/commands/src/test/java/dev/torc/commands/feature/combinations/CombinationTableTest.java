@@ -34,7 +34,10 @@ class CombinationTableTest {
     private boolean knows(List<String> names) {
         BitSet candidates = new BitSet();
         table.select(candidates, 0, Need.ONE_SHARD);
-        names.forEach(name -> table.narrow(candidates, NamePattern.bytes(name), name.length(), new BitSet()));
+        for (String name : names) {
+            boolean isUnprefixed = NamePattern.of(name).equals(NamePattern.UNPREFIXED);
+            table.narrow(candidates, NamePattern.bytes(name), name.length(), isUnprefixed, new BitSet());
+        }
         return !candidates.isEmpty();
     }
 

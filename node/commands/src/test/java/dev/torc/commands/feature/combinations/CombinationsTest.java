@@ -14,6 +14,8 @@ import dev.torc.store.notes.Notes;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,8 @@ class CombinationsTest {
             EVAL redis.call('GET','a') 0                                 | ONE_SHARD [(scripts without KEYS), a]
             RENAME lock:17 chan:{lock:17}                                | ONE_SLOT ['chan:{lock:'*, lock:*]; HASH_TAG ['chan:{lock:'*]
             RENAME 17:a 9f3a07c1                                         | ONE_SHARD [names that begin with an identifier]
+            RENAME E621E1F8-C36C-495A-93FC-0C247A3E6E5F done             | ONE_SHARD [names that begin with an identifier, done]
+            EVAL redis.call('SPUBLISH','news',1) 1 a                     | ONLY_SHARD [all keys]
             """)
     void recordsWhatNeedsOneShard(String commands, String expected) {
         run(commands);
@@ -107,6 +111,35 @@ class CombinationsTest {
     }
 
     @Test
+    void namesWithoutAPrefixHideNoOtherCombination() {
+        run("RENAME nightly:tmp nightly:report; RENAME V1StGXR8_Z5jdHi6B-myT done; RENAME a b");
+        assertThat(seen(node)).contains("ONE_SHARD [names without a prefix, done]");
+        CombinationTable table = Combinations.of(node.server()).table();
+        run("RENAME p7Qw3ErT9yU2iO5aS8dF1 done");
+        assertThat(Combinations.of(node.server()).table()).isSameAs(table);
+        node.run("TORC", "COMBINATIONS", "FORGET", list(node).get(1).id());
+        assertThat(seen(node)).contains("ONE_SHARD [nightly:report, nightly:tmp]", "ONE_SHARD [a, b]");
+    }
+
+    @Test
+    void everyByteOfANameSurvivesItsQuotedForm() {
+        String name =
+                "\\x41'" + IntStream.range(0, 256).mapToObj(Character::toString).collect(Collectors.joining());
+        String quoted = NamePattern.quote(name);
+        assertThat(quoted).matches("'[ -&(-~]*'");
+        assertThat(NamePattern.unescape(quoted.substring(1, quoted.length() - 1)))
+                .isEqualTo(name);
+    }
+
+    @Test
+    void aChannelIsNoKeyOfAFrequentTransaction() {
+        for (int i = 0; i < FrequentTransactions.REPEATS; i++) {
+            run("MULTI; INCR beats; PUBLISH news x; SET alive 1; EXEC");
+        }
+        assertThat(seen(node)).containsExactly("SPEED [alive, beats]");
+    }
+
+    @Test
     void aFlushKeepsTheRecord() {
         run("RENAME a b");
         Combinations.of(node.server()).sync();
@@ -118,7 +151,7 @@ class CombinationsTest {
     void keepsNamesThatDifferByAControlSuffix() {
         node.run("BRPOP", "tasks", "tasks\6\0263", "1");
         assertThat(list(node).getFirst().remedy())
-                .isEqualTo("torc cluster placement add --key tasks --key $'tasks\\x06\\x163'");
+                .isEqualTo("torc cluster placement add --key tasks --key 'tasks\\x06\\x163'");
     }
 
     @Test
