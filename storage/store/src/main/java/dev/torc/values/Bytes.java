@@ -50,8 +50,8 @@ public final class Bytes {
             return 0;
         }
         int middle = length >> 1;
-        return Memory.getUnsignedByte(address) << Byte.SIZE * (length - 1)
-                | Memory.getUnsignedByte(address + middle) << Byte.SIZE * (length - 1 - middle)
+        return (long) Memory.getUnsignedByte(address) << Byte.SIZE * (length - 1)
+                | (long) Memory.getUnsignedByte(address + middle) << Byte.SIZE * (length - 1 - middle)
                 | Memory.getUnsignedByte(address + length - 1);
     }
 
