@@ -19,7 +19,7 @@ record Broadcast(CommandTable.Info info, List<Node> nodes) {
 
     /** Matches the commands whose effect a Torc node passes on to the whole cluster. */
     private static final Pattern PASSED_ON = Pattern.compile(
-            "acl\\|(set|del)user|(function|invalidate|shield)\\|.*|torc\\|(config|placement)|ft\\..*|s?publish");
+            "acl\\|(set|del)user|(function|invalidate|shield)\\|(?!stats).*|torc\\|(config|placement)|ft\\..*|s?publish");
 
     /** Chooses only the first primary if the command has no tip, or if its replies cannot be merged. */
     static Broadcast of(CommandTable.Info info, SlotMap map) {
