@@ -125,9 +125,18 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
         long total = 0;
         for (Node node : primaries) {
             try (NodeClient client = access.connect(node, ANSWER_MS)) {
+                Combination wanted = new Combination(db, Need.ONE_SHARD, keys, "", "");
+                if (rules(client).stream().anyMatch(rule -> rule.covers(wanted))) {
+                    return Optional.empty();
+                }
                 MemoryUse memory = memory(client, List.of(), List.of());
                 held += memory.bytes(db, keys);
                 total += memory.totalBytes();
+            } catch (RefusedException e) {
+                if (e.error().contains("unknown subcommand")) {
+                    throw new OldNodeException(node.address() + " cannot have placement rules. Upgrade it first", e);
+                }
+                throw e;
             }
         }
         return held >= SplitPlan.TELLING_BYTES && total - held <= SplitPlan.LITTLE_SHARE * total
