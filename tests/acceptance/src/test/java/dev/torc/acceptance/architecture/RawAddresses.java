@@ -36,7 +36,7 @@ final class RawAddresses {
             commands.feature.shield commands.feature.combinations
             # The handlers of data.
             commands.data.bitmap commands.data.collection commands.data.hash commands.data.hyperloglog
-            commands.data.key commands.data.list commands.data.stream
+            commands.data.geo commands.data.key commands.data.list commands.data.stream
             commands.data.string commands.feature.caching commands.feature.memcached commands.feature.scripting
             # A write's way into the journal and to replicas. The journal's files hold the same frames as its ring.
             journal links.Buffer links.Header links.Outbox
