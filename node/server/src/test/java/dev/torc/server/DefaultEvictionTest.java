@@ -233,7 +233,9 @@ class DefaultEvictionTest {
 
         assertThat(count("lock:*") + count("index:*")).isEqualTo(2 * KEPT);
         assertThat(info("eviction_status")).isEqualTo("short_lived_high");
-        assertThat(number("short_lived_evicted_keys")).isEqualTo(number("evicted_keys"));
+        await("the end of background eviction")
+                .untilAsserted(
+                        () -> assertThat(number("short_lived_evicted_keys")).isEqualTo(number("evicted_keys")));
         await().untilAsserted(() -> assertThat(info("eviction_largest_keys")).startsWith("wp:options:* ("));
 
         floodWithCacheEntries();
