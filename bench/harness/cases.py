@@ -200,8 +200,8 @@ class Case:
         return [[part for word in step for part in expand(word)] for step in self.steps]
 
 
-def read(sizes: tuple[Size, Size]) -> Iterator[Case]:
-    for line in Path(__file__).with_name("commands.cases").read_text().splitlines():
+def read(file: str, sizes: tuple[Size, Size]) -> Iterator[Case]:
+    for line in Path(__file__).with_name(file).read_text().splitlines():
         if line and line[0] not in "#-":
             yield Case(line, sizes[0])
             sized = {word for word in shlex.split(line) if word[0] in "@%"} - {"@new", "@number", "%word", "%script"}

@@ -6,8 +6,10 @@ import dev.torc.acceptance.Project;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.peers.Large;
+import dev.torc.protocol.memcached.Verb;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -30,10 +32,10 @@ class BenchmarkCasesTest {
             "shield",
             "torc");
 
-    @Test
-    void everyDataCommandHasACaseOrAReasonForNone() throws IOException {
+    /** Returns the commands, and their possible subcommands, that have a case or a reason for none. */
+    private static Set<String> namedIn(String file) throws IOException {
         Set<String> named = new HashSet<>();
-        for (String line : Files.readAllLines(Project.ROOT.resolve("bench/harness/commands.cases"))) {
+        for (String line : Files.readAllLines(Project.ROOT.resolve("bench/harness/" + file))) {
             String lower = line.toLowerCase(Locale.ROOT);
             if (line.startsWith("- ")) {
                 named.addAll(List.of(lower.substring(2, lower.indexOf(':')).split(" ", -1)));
@@ -44,6 +46,18 @@ class BenchmarkCasesTest {
                 }
             }
         }
+        return named;
+    }
+
+    @Test
+    void everyMemcachedCommandHasACaseOrAReasonForNone() throws IOException {
+        Set<String> named = namedIn("memcached.cases");
+        assertThat(EnumSet.complementOf(EnumSet.of(Verb.UNKNOWN))).allMatch(verb -> named.contains(verb.word()));
+    }
+
+    @Test
+    void everyDataCommandHasACaseOrAReasonForNone() throws IOException {
+        Set<String> named = namedIn("commands.cases");
         List<String> dataCommands = CommandTable.<Boolean>builder().registerRest(true, _ -> true).build().all().stream()
                 .filter(spec -> !OTHER_GROUPS.contains(spec.group()))
                 .flatMap(spec -> spec.subcommands().isEmpty() ? Stream.of(spec) : spec.subcommands().stream())
