@@ -107,18 +107,25 @@ def start_with_sentinels(
     settings: Sequence[str] = (),
     password: str = "",
     certificate: Certificate | None = None,
+    link_certificate: Certificate | None = None,
 ) -> tuple[dict[int, int], dict[int, int]]:
-    """Returns the process IDs by port of three servers, the primary first, and of three Sentinels."""
+    """Returns the process IDs by port of three servers, the primary first, and of three Sentinels.
+
+    `certificate` encrypts all connections, and `link_certificate` only those between these processes.
+    """
     ask = partial(call, password=password, tls=certificate and certificate.client)
+    link_ports = {}
 
     def start(lines: list[str], *flags: str) -> tuple[int, int]:
         port = free_port()
         directory = home / f"{kind.name}-{port}"
         directory.mkdir(exist_ok=True)
         own = {"port": port, "bind": "127.0.0.1", "dir": directory, "requirepass": f'"{password}"'}
+        if used := certificate or link_certificate:
+            own |= used.settings() | {"tls-ca-cert-file": used.file, "tls-replication": "yes"}
         if certificate:
-            own |= certificate.settings()
-            own |= {"port": 0, "tls-port": port, "tls-ca-cert-file": certificate.file, "tls-replication": "yes"}
+            own |= {"port": 0, "tls-port": port}
+        link_ports[port] = own.get("tls-port", port)
         file = directory / "server.conf"
         file.write_text("\n".join([*(f"{name} {value}" for name, value in own.items()), *lines, ""]))
         process = spawn(stack, [*kind.command, file, *flags])
@@ -128,10 +135,10 @@ def start_with_sentinels(
 
     shared = [*settings, "repl-diskless-sync-delay 0", f'masterauth "{password}"']
     primary, pid = start(shared)
-    servers = {primary: pid} | dict(start([*shared, f"replicaof 127.0.0.1 {primary}"]) for _ in range(2))
+    servers = {primary: pid} | dict(start([*shared, f"replicaof 127.0.0.1 {link_ports[primary]}"]) for _ in range(2))
     until("the replicas", lambda: ask(primary, "INFO", "replication").count("state=online") == 2)
     monitoring = [
-        f"sentinel monitor main 127.0.0.1 {primary} 2",
+        f"sentinel monitor main 127.0.0.1 {link_ports[primary]} 2",
         f"sentinel down-after-milliseconds main {TIMEOUT_MS}",
         f"sentinel failover-timeout main {2 * TIMEOUT_MS}",
         *([f"sentinel auth-pass main {password}"] if password else []),

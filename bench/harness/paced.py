@@ -15,6 +15,7 @@ from .gaps import Gaps
 from .resp import ServerError, command
 
 PATIENCE_S = 60
+WAIT = command("WAIT", 2, 0)  # may follow a request of `play`, which then ends with WAIT's reply
 
 
 def _fail(error):
@@ -110,13 +111,14 @@ class Client:
                 due = sent < len(requests) and now >= start + sent / per_second
                 if due:
                     link = self.links[sent % len(self.links)]
-                    link.waiting.append(sent)
+                    link.waiting.extend([None, sent] if requests[sent].endswith(WAIT) else [sent])
                     link.socket.sendall(requests[sent])
                     sent += 1
                 for descriptor, _ in self.sockets.poll(0 if spin or due else 0.001, len(self.links)):
                     for number in self.by_descriptor[descriptor].receive():
-                        times[number] = start + number / per_second, clock()
-                        answered += 1
+                        if number is not None:
+                            times[number] = start + number / per_second, clock()
+                            answered += 1
         return times, gaps.found
 
     def saturate(self, batches, depth):

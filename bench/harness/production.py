@@ -22,6 +22,7 @@ CONNECTIONS = 50
 DEPTH = 16
 FULL_CACHE = {"maxmemory": "200mb", "maxmemory-policy": "allkeys-lru"}
 FILL_KEYS = 240_000
+GET = b"*2\r\n$3\r\nGET\r\n$16\r\nkey:%012d\r\n"
 PATIENCE_S = 120
 LAST_WRITES_S = 0.035  # for a round's last writes to reach the replica and the AOF
 
@@ -41,9 +42,28 @@ class Workload:
 
     def requests(self, count: int) -> list[bytes]:
         return [
-            self._write(rank) if self.dice.random() < 0.1 else b"*2\r\n$3\r\nGET\r\n$16\r\nkey:%012d\r\n" % rank
+            self._write(rank) if self.dice.random() < 0.1 else GET % rank
             for rank in self.dice.choices(range(KEYS), cum_weights=self.weights, k=count)
         ]
+
+
+class CacheAside(Workload):
+    """Reads of cached keys, and 10% fills, each after a miss. Its hit ratio does not depend on the eviction policy."""
+
+    def __init__(self, cached_keys: int) -> None:
+        super().__init__()
+        self.weights = self.weights[:cached_keys]
+        self.absent = itertools.count(KEYS)
+
+    def requests(self, count: int) -> list[bytes]:
+        requests = []
+        for rank in self.dice.choices(range(len(self.weights)), cum_weights=self.weights, k=count):
+            if self.dice.random() < 1 / 9:
+                missed = next(self.absent)
+                requests += [GET % missed, self._write(missed)]
+            else:
+                requests.append(GET % rank)
+        return requests[:count]
 
 
 def pipelines(requests: list[bytes]) -> list[bytes]:

@@ -14,8 +14,18 @@ from statistics import mean, median
 
 from .compilers import Stopwatch, await_compilers, warm_up
 from .machines import call, cluster, memory_mb, start_haproxy, start_with_sentinels, until, with_children
-from .paced import Client
-from .production import CONNECTIONS, DEPTH, FILL_KEYS, FULL_CACHE, LAST_WRITES_S, Workload, pipelines, process_time_s
+from .paced import WAIT, Client
+from .production import (
+    CONNECTIONS,
+    DEPTH,
+    FILL_KEYS,
+    FULL_CACHE,
+    LAST_WRITES_S,
+    CacheAside,
+    Workload,
+    pipelines,
+    process_time_s,
+)
 from .report import machine, medians, say, table
 from .resp import Connection, ServerError
 from .server import KINDS, Kind, kinds
@@ -59,7 +69,8 @@ class ThreeMachines:
         if name == "valkey":
             self._start_valkey(stack, lines, certificate)
         else:
-            flags = [f"--node={line}" for line in lines] + (["--proxy=sessions false"] if name == "separate" else [])
+            flags = [f"--node={line}" for line in lines if not line.startswith("maxmemory-policy")]
+            flags += ["--proxy=sessions false"] if name == "separate" else []
             self._start_torc(stack, flags, certificate)
         self.admins = [stack.enter_context(self.connect(port, self.admin_password)) for port in self.nodes]
         until("the JIT warm-up", lambda: all(info.get("warm") != "0" for info in self.infos("server")), 1)
@@ -68,7 +79,9 @@ class ThreeMachines:
         home = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.password = self.admin_password = os.urandom(16).hex()
         lines = [*lines, "appendonly yes", 'save ""']
-        servers, sentinels = start_with_sentinels(stack, KINDS["valkey"], home, lines, self.password, certificate)
+        of_links = certificate or stack.enter_context(Certificate())
+        kind = KINDS["valkey"]
+        servers, sentinels = start_with_sentinels(stack, kind, home, lines, self.password, certificate, of_links)
         self.nodes = list(servers)
         port, pid = start_haproxy(stack, HAPROXY, home, self.nodes[0])
         self.routes = [self.nodes[0], port]
@@ -133,7 +146,8 @@ class Loads:
 
     def __init__(self, stack: ExitStack, target: ThreeMachines, size: Size, rate: int) -> None:
         self.target, self.size, self.rate = target, size, rate
-        self.workload = Workload()
+        self.workload = CacheAside(size.keys // 3)
+        self.overwrites = Workload()
         self.rejected_writes = 0
         self.rewrites_before: list[int] = []
         self.clients = {
@@ -158,9 +172,20 @@ class Loads:
                 self.round_cpu_us(port, depth)
             self.blocking_us(port)
             self.connecting_us(port)
+        for waits in (False, True):
+            self.overwriting_cpu_us(waits)
 
     def round_cpu_us(self, port: int, depth: int) -> float:
-        requests = self.workload.requests(self.size.round_requests(depth))
+        return self._cpu_us(port, depth, self.workload.requests(self.size.round_requests(depth)))
+
+    def overwriting_cpu_us(self, waits: bool) -> float:
+        """Single requests whose writes mostly replace a value. With `waits`, each write is followed by WAIT."""
+        requests = self.overwrites.requests(self.size.requests)
+        if waits:
+            requests = [request + WAIT if b"SETEX" in request[:16] else request for request in requests]
+        return self._cpu_us(self.target.routes[0], 1, requests)
+
+    def _cpu_us(self, port: int, depth: int, requests: list[bytes]) -> float:
         batches = pipelines(requests)
         before = self.target.cpu_s()
         if depth == 1:
@@ -269,6 +294,9 @@ def _measure(stack: ExitStack, targets: list[ThreeMachines], size: Size, chosen)
     for depth, mode in MODES.items():
         for route, name in enumerate(ROUTES):
             record(f"CPU µs per {mode}, {name}", _cpu_us(deployments, size, route, depth))
+    for waits in (False, True):
+        rounds = [[loads.overwriting_cpu_us(waits) for loads in deployments] for _ in range(SHORT_ROUNDS)]
+        record(f"CPU µs per single request with overwrites{' and WAIT' if waits else ''}", map(median, zip(*rounds)))
     shares = (100 * watch.read()[1] for watch in watches)
     record("JIT compilers' share of CPU time, single and pipelined requests, %", shares)
     for route, name in enumerate(ROUTES):
