@@ -286,9 +286,20 @@ class IntentTest {
             Consoles.logIn(browser, "ann", "secret");
             browser.type("main textarea", "typed");
             ask("ACL", "SETUSER", "ann", "resetpass", ">newer");
+            browser.evaluate("""
+                    import('./js/api.js').then(api => {
+                      const real = window.fetch;
+                      window.fetch = (...words) => real(...words)
+                          .then(reply => new Promise(resolve => window.deliver = () => resolve(reply)));
+                      window.late = api.get('v1/commands').catch(refusal => String(refusal.status));
+                      window.fetch = real;
+                    })""");
+            browser.until("window.deliver");
             browser.press("Save");
             Consoles.logIn(browser, "ann", "newer");
             browser.until("!document.querySelector('.login')");
+            assertThat(browser.evaluate("(window.deliver(), window.late)")).isEqualTo("401");
+            assertThat(browser.texts(".login")).as("after a late refusal").isEmpty();
             browser.press("Save");
             browser.awaitText(".toast.done", "is changed");
             assertThat(ask("GET", "k")).isEqualTo("typed");

@@ -12,7 +12,11 @@ function exact(_, value, context) {
   return Number.isInteger(value) && !Number.isSafeInteger(value) ? context?.source ?? value : value;
 }
 
+/** Counts the logins, because a refusal of a request that was sent before the latest says nothing about it. */
+let logins = 0;
+
 async function send(method, path, body, revive = exact, headers = {}) {
+  const loginsBefore = logins;
   let response;
   try {
     response = await fetch(path, {
@@ -32,10 +36,13 @@ async function send(method, path, body, revive = exact, headers = {}) {
         : response.statusText};
   }
   if (!response.ok) {
-    if (response.status === 401 && path !== 'v1/session') {
+    if (response.status === 401 && path !== 'v1/session' && logins === loginsBefore) {
       window.dispatchEvent(new Event('torc-login'));
     }
     throw new Refused(response.status, reply.error ?? response.statusText);
+  }
+  if (method === 'POST' && path === 'v1/session') {
+    logins++;
   }
   return reply;
 }

@@ -160,6 +160,7 @@ function sessionEnded() {
       loginForm(`${message} What you have typed is kept.`, async () => {
         const next = await sessionFor();
         dialog.close();
+        dialog.remove(); // the close event may wait for the next frame
         if (next.user !== session.user && await mayDiscardEdits(document.body)) {
           document.querySelectorAll('dialog[open]').forEach(other => other.close());
           session = next;
