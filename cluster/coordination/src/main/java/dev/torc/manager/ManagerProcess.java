@@ -11,8 +11,9 @@ import dev.torc.topology.manager.Manager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -42,8 +43,9 @@ public final class ManagerProcess implements AutoCloseable {
             throws IOException {
         this.server = server;
         String name = "manager-" + settings.id();
-        decisions = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().name(name).factory());
+        // A node's answer may arrive after the manager has stopped.
+        decisions = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
         decisions.execute(built::join); // answers may arrive before the manager that they call is complete
         String servers = settings.zookeeper() == null ? settings.managers().connectString() : settings.zookeeper();
         service = new CoordinationSettings(
