@@ -2,6 +2,7 @@ package dev.torc.acceptance.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.torc.acceptance.Project;
 import dev.torc.peers.Large;
@@ -45,7 +46,8 @@ class LauncherTest {
     @Test
     void theStartUpCacheWasTrained() {
         assertThat(ROOT.resolve("app/target/runtime/torc.aot"))
-                .as("see .torc/training.log")
+                .withFailMessage(() -> "The training failed:\n"
+                        + contentOf(ROOT.resolve(".torc/training.log").toFile()))
                 .exists();
     }
 
