@@ -1,8 +1,8 @@
 package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notNeeded;
-import static dev.torc.settings.Spec.notYet;
 import static dev.torc.settings.Spec.own;
+import static dev.torc.settings.Spec.unsupported;
 import static dev.torc.settings.Spec.used;
 
 public final class ClusterSettings extends SettingGroup {
@@ -59,7 +59,9 @@ public final class ClusterSettings extends SettingGroup {
                 -1,
                 INT_MAX);
         enabled = flag(
-                notNeeded("cluster-enabled", "Use cluster-managers instead").asImmutable(), false);
+                notNeeded("cluster-enabled", "Accepted as yes only with cluster-managers")
+                        .asImmutable(),
+                false);
         text(notNeeded("cluster-config-file", "Cluster state file").asImmutable(), "nodes.conf", TextSetting.Rule.ANY);
         databases = number(
                 used("cluster-databases", "Number of databases in a cluster; must match on all nodes")
@@ -109,7 +111,9 @@ public final class ClusterSettings extends SettingGroup {
                         "cluster-multi-slot-commands",
                         "Allow cross-slot commands if one node owns all the slots; see cluster-clients.md"),
                 false);
-        flag(notYet("cluster-allow-pubsubshard-when-down", "Allow sharded pub/sub while the cluster is down"), true);
+        flag(
+                unsupported("cluster-allow-pubsubshard-when-down", "Allow sharded pub/sub while the cluster is down"),
+                true);
         noFailover = flag(
                 used("cluster-replica-no-failover", "Like replica-priority 0; see clusters.md")
                         .alsoNamed("cluster-slave-no-failover"),

@@ -1,6 +1,6 @@
 package dev.torc.settings;
 
-import static dev.torc.settings.Spec.notYet;
+import static dev.torc.settings.Spec.notNeeded;
 import static dev.torc.settings.Spec.used;
 
 /** Sizes up to which OBJECT ENCODING reports Redis's compact encodings. */
@@ -33,7 +33,7 @@ public final class DataTypeSettings extends SettingGroup {
                 -2,
                 Integer.MIN_VALUE,
                 INT_MAX);
-        count(notYet("list-compress-depth", "Uncompressed blocks at each end of a list; 0: no compression"), 0);
+        count(notNeeded("list-compress-depth", "Uncompressed blocks at each end of a list"), 0);
         setIntegers = longCount(used("set-max-intset-entries", "Maximum members in a compact integer set"), 512);
         setEntries = longCount(used("set-max-listpack-entries", "Maximum members in other compact sets"), 128);
         setValue = longCount(used("set-max-listpack-value", "Maximum member length in the compact encoding"), 64);

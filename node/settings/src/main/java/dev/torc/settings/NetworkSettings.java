@@ -1,8 +1,8 @@
 package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notNeeded;
-import static dev.torc.settings.Spec.notYet;
 import static dev.torc.settings.Spec.own;
+import static dev.torc.settings.Spec.unsupported;
 import static dev.torc.settings.Spec.used;
 
 /** Where the server listens, who may connect, and how much memory connections may take. */
@@ -94,9 +94,9 @@ public final class NetworkSettings extends SettingGroup {
         super("Network and clients");
         number(notNeeded("io-threads", "I/O threads: see event-loops").asImmutable(), 1, 1, 128);
         flag(notNeeded("io-threads-do-reads", "Whether I/O threads also read").asImmutable(), false);
-        text(notYet("bind-source-addr", "Local address of outgoing connections"));
+        text(unsupported("bind-source-addr", "Local address of outgoing connections"));
         number(
-                notNeeded("socket-mark-id", "Firewall mark for listening sockets")
+                unsupported("socket-mark-id", "Firewall mark for listening sockets")
                         .asImmutable(),
                 0,
                 0,

@@ -1,8 +1,8 @@
 package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notNeeded;
-import static dev.torc.settings.Spec.notYet;
 import static dev.torc.settings.Spec.own;
+import static dev.torc.settings.Spec.unsupported;
 import static dev.torc.settings.Spec.used;
 
 public final class PersistenceSettings extends SettingGroup {
@@ -97,7 +97,7 @@ public final class PersistenceSettings extends SettingGroup {
         snapshotRate =
                 memory(own("snapshot-max-rate", "Maximum bytes per second for background snapshots; 0: no limit"), 0);
         flag(notNeeded("aof-use-rdb-preamble", "Start a rewritten journal with a snapshot, as Torc always does"), true);
-        flag(notYet("aof-timestamp-enabled", "Write timestamps to the journal"), false);
+        flag(unsupported("aof-timestamp-enabled", "Write timestamps to the journal"), false);
         flag(notNeeded("aof-rewrite-incremental-fsync", "Sync a rewritten journal incrementally"), true);
         flag(notNeeded("aof-disable-auto-gc", "Keep the journal's old files"), false);
         saveKeyDelay = number(

@@ -1,8 +1,8 @@
 package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notNeeded;
-import static dev.torc.settings.Spec.notYet;
 import static dev.torc.settings.Spec.own;
+import static dev.torc.settings.Spec.unsupported;
 import static dev.torc.settings.Spec.used;
 
 public final class ReplicationSettings extends SettingGroup {
@@ -44,10 +44,10 @@ public final class ReplicationSettings extends SettingGroup {
                         .alsoNamed("slave-lazy-flush"),
                 false);
         flag(
-                notNeeded("replica-ignore-maxmemory", "Leave eviction to the primary, as Torc always does")
+                unsupported("replica-ignore-maxmemory", "Leave eviction to the primary, as Torc always does")
                         .alsoNamed("slave-ignore-maxmemory"),
                 true);
-        flag(notYet("replica-ignore-disk-write-errors", "Continue when a replica cannot write to disk"), false);
+        flag(unsupported("replica-ignore-disk-write-errors", "Continue when a replica cannot write to disk"), false);
         announced = flag(used("replica-announced", "List this replica in Sentinel"), true);
         announceIp = text(used("replica-announce-ip", "Announced address").alsoNamed("slave-announce-ip"));
         announcePort = port(used("replica-announce-port", "Announced port").alsoNamed("slave-announce-port"), 0);
@@ -96,7 +96,7 @@ public final class ReplicationSettings extends SettingGroup {
                 "deletes",
                 "writes");
         choice(
-                notYet("propagation-error-behavior", "What to do on a replication error"),
+                unsupported("propagation-error-behavior", "What to do on a replication error"),
                 "ignore",
                 "ignore",
                 "panic",

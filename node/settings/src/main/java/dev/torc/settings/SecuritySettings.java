@@ -1,6 +1,6 @@
 package dev.torc.settings;
 
-import static dev.torc.settings.Spec.notYet;
+import static dev.torc.settings.Spec.notNeeded;
 import static dev.torc.settings.Spec.own;
 import static dev.torc.settings.Spec.used;
 
@@ -51,6 +51,10 @@ public final class SecuritySettings extends SettingGroup {
 
     SecuritySettings() {
         super("Security");
-        choice(notYet("enable-module-command", "Who may use MODULE").asImmutable(), "no", WHO);
+        choice(
+                notNeeded("enable-module-command", "Who may use MODULE; Torc loads no modules")
+                        .asImmutable(),
+                "no",
+                WHO);
     }
 }

@@ -1,8 +1,8 @@
 package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notNeeded;
-import static dev.torc.settings.Spec.notYet;
 import static dev.torc.settings.Spec.own;
+import static dev.torc.settings.Spec.unsupported;
 import static dev.torc.settings.Spec.used;
 
 /** Databases, log and shutdown. */
@@ -62,10 +62,10 @@ public final class ServerSettings extends SettingGroup {
         super("Server");
         flag(notNeeded("dynamic-hz", "Scale hz with the number of clients"), true);
         flag(notNeeded("daemonize", "Run in the background").asImmutable(), false);
-        flag(notYet("syslog-enabled", "Log to syslog").asImmutable(), false);
-        text(notYet("syslog-ident", "Syslog identity").asImmutable(), "redis", TextSetting.Rule.ANY);
+        flag(unsupported("syslog-enabled", "Log to syslog").asImmutable(), false);
+        text(notNeeded("syslog-ident", "Syslog identity").asImmutable(), "redis", TextSetting.Rule.ANY);
         choice(
-                notYet("syslog-facility", "Syslog facility").asImmutable(),
+                notNeeded("syslog-facility", "Syslog facility").asImmutable(),
                 "local0",
                 "user",
                 "local0",
@@ -94,7 +94,7 @@ public final class ServerSettings extends SettingGroup {
                 .asImmutable());
         text(notNeeded("bgsave_cpulist", "Cores for saving snapshots").asImmutable());
         flag(
-                notYet("lua-enable-deprecated-api", "Enable deprecated Lua functions")
+                unsupported("lua-enable-deprecated-api", "Enable deprecated Lua functions")
                         .asImmutable()
                         .asHidden(),
                 false);

@@ -114,7 +114,7 @@ public abstract class Setting<V> {
 
     /** Parses and stores a value from CONFIG SET. */
     final void set(String text) throws InvalidValueException {
-        store(parse(takesManyWords() ? ConfigText.splitAtSpaces(text) : List.of(text)));
+        store(supported(parse(takesManyWords() ? ConfigText.splitAtSpaces(text) : List.of(text))));
     }
 
     /** Parses and stores the words behind the name in a line of a file; {@code save "60 1"} is {@code save 60 1}. */
@@ -128,8 +128,16 @@ public abstract class Setting<V> {
         if (split == null) {
             throw new InvalidValueException("unbalanced quotes");
         }
-        store(parseLoaded(split));
+        store(supported(parseLoaded(split)));
         given = true;
+    }
+
+    private V supported(V parsed) throws InvalidValueException {
+        if (use() == Use.UNSUPPORTED && !parsed.equals(defaultValue)) {
+            throw new InvalidValueException(
+                    "Torc does not support this value. Remove the setting, or use " + defaultInFile());
+        }
+        return parsed;
     }
 
     /** Whether a line of a file has several words for one value. CONFIG SET then splits its text at spaces. */

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the lines of redis.conf into the settings as Redis does, and notes those that have no effect. */
 final class SettingsLoader {
@@ -52,6 +51,10 @@ final class SettingsLoader {
         if (settings.cluster.enabled.isOn() && !settings.replication.replicaOf.isDefault()) {
             throw new SettingsException(
                     "replicaof and cluster-enabled exclude each other: a cluster chooses its replicas itself");
+        }
+        if (settings.cluster.enabled.isOn() && settings.cluster.managers.isDefault()) {
+            throw new SettingsException("cluster-enabled yes needs cluster-managers, because a Torc cluster has"
+                    + " managers instead of a cluster bus. Remove the setting to run a standalone server");
         }
         if (hasModuleSetting && !directivesWithoutEffect.contains("loadmodule")) {
             throw new SettingsException("there are settings of a module, but no loadmodule line");
@@ -169,11 +172,11 @@ final class SettingsLoader {
             if (setting.isDefault()) {
                 atDefault.add(setting.name());
             } else {
-                warnings.add(warning(setting.name(), setting.use()));
+                warnings.add(warning(setting.name()));
             }
         }
         for (String directive : directivesWithoutEffect) {
-            warnings.add(warning(directive, FORGOTTEN.contains(directive) ? Use.NOT_NEEDED : Use.NOT_YET));
+            warnings.add(warning(directive));
         }
         if (!atDefault.isEmpty()) {
             warnings.add("Settings accepted without effect, at their defaults: " + String.join(", ", atDefault));
@@ -181,8 +184,8 @@ final class SettingsLoader {
         return warnings;
     }
 
-    static String warning(String name, @Nullable Use use) {
+    private static String warning(String name) {
         return "Setting '" + name + "' is accepted without effect: Torc does not "
-                + (use == Use.NOT_YET ? "have this yet" : "need it");
+                + (name.equals("loadmodule") ? "load modules" : "need it");
     }
 }

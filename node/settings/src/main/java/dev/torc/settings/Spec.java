@@ -38,8 +38,8 @@ record Spec(
         return new Spec(name, "", Use.NEWER, meaning, false, false, false, false, false);
     }
 
-    static Spec notYet(String name, String meaning) {
-        return new Spec(name, "", Use.NOT_YET, meaning, false, false, false, false, false);
+    static Spec unsupported(String name, String meaning) {
+        return new Spec(name, "", Use.UNSUPPORTED, meaning, false, false, false, false, false);
     }
 
     Spec alsoNamed(String older) {

@@ -8,12 +8,12 @@ public enum Use {
     OWN,
     /** A setting of Redis without effect, because Torc has nothing that it could tune. */
     NOT_NEEDED,
-    /** A setting of Redis without effect until Torc has what it governs. */
-    NOT_YET,
+    /** A setting of Redis or Valkey for a behavior that Torc lacks. Only its default value is accepted. */
+    UNSUPPORTED,
     /** A setting that only newer servers have, Redis 8 or Valkey, without effect because it tunes them. */
     NEWER;
 
     public boolean isWithoutEffect() {
-        return this == NOT_NEEDED || this == NOT_YET || this == NEWER;
+        return this == NOT_NEEDED || this == UNSUPPORTED || this == NEWER;
     }
 }

@@ -56,6 +56,9 @@ class ConfigSetDifferentialTest {
             "cluster-slot-stats-",
             "cluster-databases");
 
+    private static final List<String> NEWER =
+            new NewerServersSettings().settings().stream().map(Setting::name).toList();
+
     /** Settings with more values than in Redis 7.0. The differential scripts compare them with Redis 8.8. */
     private static final Set<String> WITH_NEWER_VALUES =
             Set.of("notify-keyspace-events", "loglevel", "repl-diskless-load");
@@ -247,7 +250,7 @@ class ConfigSetDifferentialTest {
 
     private static boolean isUnknownToRedis(Setting<?> setting) {
         return setting.use() == Use.OWN
-                || setting.use() == Use.NEWER
+                || NEWER.contains(setting.name())
                 || NEWER_BUT_USED.stream().anyMatch(setting.name()::startsWith);
     }
 
@@ -274,7 +277,9 @@ class ConfigSetDifferentialTest {
                 new ArrayList<>(pairs(redis.list("CONFIG", "GET", "*")).keySet());
         names.addAll(List.of("key-load-delay", "rdb-key-save-delay", "loading-process-events-interval-bytes"));
         for (String name : names) {
-            if (!LEFT_OUT.contains(name) && !WITH_NEWER_VALUES.contains(name)) {
+            if (settings.find(name) instanceof Setting<?> setting && setting.use() == Use.UNSUPPORTED) {
+                compare(softly, name, List.of(setting.text()));
+            } else if (!LEFT_OUT.contains(name) && !WITH_NEWER_VALUES.contains(name)) {
                 compare(softly, name, VALUES);
             }
         }

@@ -202,7 +202,7 @@ class SettingsLoadTest {
         assertThat(settings.observability.slowlogSlowerThan.longValue()).isEqualTo(5);
         assertThat(settings.get(List.of("primaryauth"))).containsExactly(new Settings.Pair("primaryauth", "secret"));
 
-        assertThatThrownBy(() -> load("import-mode yes")).hasMessageContaining("must be one of");
+        assertThatThrownBy(() -> load("import-mode yes")).hasMessageContaining("does not support this value");
         assertThatThrownBy(() -> load("rdma-port 6379")).hasMessageContaining("must be one of");
     }
 
@@ -329,13 +329,26 @@ class SettingsLoadTest {
     @Test
     void warnsOnceOfWhatHasNoEffect() {
         load(
-                "aof-timestamp-enabled yes\naof-timestamp-enabled yes\nio-threads 4\nrdb-del-sync-files no\nport 1\nloadmodule x.so\nx.y 1\nlua-time-limit 9");
+                "activedefrag yes\nactivedefrag yes\nio-threads 4\nrdb-del-sync-files no\nport 1\nloadmodule x.so\nx.y 1\nlua-time-limit 9");
         assertThat(settings.warnings())
                 .containsExactly(
-                        "Setting 'aof-timestamp-enabled' is accepted without effect: Torc does not have this yet",
+                        "Setting 'activedefrag' is accepted without effect: Torc does not need it",
                         "Setting 'io-threads' is accepted without effect: Torc does not need it",
-                        "Setting 'loadmodule' is accepted without effect: Torc does not have this yet",
+                        "Setting 'loadmodule' is accepted without effect: Torc does not load modules",
                         "Settings accepted without effect, at their defaults: rdb-del-sync-files");
+    }
+
+    @Test
+    void refusesBehaviorsThatItLacks() {
+        load("syslog-enabled no\nlocale-collate \"\"");
+
+        assertThatThrownBy(() -> load("syslog-enabled yes")).hasMessageContaining("Remove the setting, or use \"no\"");
+        assertThatThrownBy(() -> load("cluster-announce-client-ipv4 192.0.2.1"))
+                .hasMessageContaining("does not support this value");
+        assertThat(settings.set(List.of("aof-timestamp-enabled", "yes"), true)).contains("does not support this value");
+        assertThat(settings.set(List.of("aof-timestamp-enabled", "no"), true)).isNull();
+        assertThatThrownBy(() -> load("cluster-enabled yes")).hasMessageContaining("needs cluster-managers");
+        load("cluster-enabled yes\ncluster-managers 127.0.0.1:7700");
     }
 
     @Test

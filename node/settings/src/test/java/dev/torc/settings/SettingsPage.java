@@ -19,8 +19,9 @@ final class SettingsPage {
             The file may then hold passwords, so only its owner and its group keep their access. `ACL SAVE` does the same.
 
             - **used** settings behave as in Redis, and **own** settings exist only in Torc.
-            - **not needed**, **not yet** and **newer** settings are accepted but have no effect, which is logged at
-              startup. They tune a mechanism that Torc lacks, a future feature, and Redis 8 or Valkey respectively.
+            - **not needed** and **newer** settings tune internals of Redis or Valkey that Torc lacks. They are accepted,
+              and logged at startup.
+            - **default only** settings ask for a behavior that Torc lacks, so any other value is refused.
             - **at start** means that a change requires a restart, and **protected** needs `enable-protected-configs`.
             - Sizes are bytes, or have a case-insensitive unit: `1k` = 1000, `1kb` = 1024, and `m`, `mb`, `g`, `gb`.
             - Newer aliases work too, such as `primaryauth`, `primaryuser`, `server-cpulist`,
@@ -118,7 +119,7 @@ final class SettingsPage {
             case OWN -> "own";
             case NOT_NEEDED -> "not needed";
             case NEWER -> "newer";
-            case NOT_YET -> "not yet";
+            case UNSUPPORTED -> "default only";
         };
     }
 
