@@ -220,21 +220,14 @@ final class BackendOptions {
             }
             return null;
         }
-        TlsConfig tls = settings.nodeTls();
-        LinkSettings links = settings.clients().nodes();
-        NodeLogin login = new NodeLogin(
-                links.user(),
-                links.password(),
-                tls == null ? null : TlsClient.sockets(tls),
-                links.secret(),
-                links.peers());
+        NodeLogin login = login(settings);
         List<Function<Consumer<Placement>, TopologySource>> regions = new ArrayList<>();
         regions.add(nodes == null ? managersSource(certificates) : nodesSource(address("--server", nodes), login));
         for (String region : nextRegions) {
             ServerAddress next = address("--next-region", region);
             if (next.user() != null && !next.user().equals(login.user())
                     || next.password() != null && !next.password().equals(login.password())
-                    || next.isEncrypted() && tls == null) {
+                    || next.isEncrypted() && login.tls() == null) {
                 throw new IllegalArgumentException(
                         "--next-region " + next + " has its own login or TLS (expected: those of the first region)");
             }
@@ -261,5 +254,16 @@ final class BackendOptions {
                 .map(host -> NodeAddress.of(host.name(), host.port()))
                 .toList();
         return listener -> new AskedNodes(seeds, login, listener);
+    }
+
+    static NodeLogin login(ProxySettings settings) throws IOException {
+        TlsConfig tls = settings.nodeTls();
+        LinkSettings links = settings.clients().nodes();
+        return new NodeLogin(
+                links.user(),
+                links.password(),
+                tls == null ? null : TlsClient.sockets(tls),
+                links.secret(),
+                links.peers());
     }
 }

@@ -3,14 +3,18 @@ package dev.torc.app.proxy;
 import static dev.torc.app.proxy.OptionValues.checkOnce;
 
 import dev.torc.app.proxy.OptionValues.ListText;
+import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.topology.Distribution;
+import dev.torc.proxy.topology.Ejections;
 import dev.torc.proxy.topology.KeyHash;
+import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.PoolPlacement;
 import dev.torc.proxy.topology.PoolServer;
 import dev.torc.proxy.topology.RoutedPlacement;
 import dev.torc.proxy.topology.RoutedSource;
 import dev.torc.proxy.topology.TopologySource;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,6 +62,19 @@ final class PoolOptions {
     private List<String> warmUps = List.of();
 
     @Option(
+            names = "--eject-after",
+            paramLabel = "COUNT",
+            description = "eject a server from its pool after this many failures in a row, and spread its keys over"
+                    + " the others (default: never)")
+    private int ejectAfter;
+
+    @Option(
+            names = "--eject-for",
+            paramLabel = "MS",
+            description = "how long until an ejected server is tried again (default: ${DEFAULT-VALUE})")
+    private int ejectForMs = 30_000;
+
+    @Option(
             names = "--hash",
             paramLabel = "NAME",
             description = "the pools' key hash, by its name in twemproxy (default: ${DEFAULT-VALUE})")
@@ -81,12 +98,14 @@ final class PoolOptions {
 
     /** Returns the pools' part of {@link ProxyOptions#backends}. */
     List<Object> backends() {
-        return List.of(hash, distribution, hashTag, poolProtocol, pools, routes, failovers, warmUps);
+        return List.of(
+                hash, distribution, hashTag, poolProtocol, pools, routes, failovers, warmUps, ejectAfter, ejectForMs);
     }
 
     /** @param followed the cluster's source, or null if there are only pools */
     Function<Consumer<Placement>, TopologySource> source(
-            @Nullable Function<Consumer<Placement>, TopologySource> followed, boolean memcached) {
+            @Nullable Function<Consumer<Placement>, TopologySource> followed, boolean memcached, ProxySettings settings)
+            throws IOException {
         List<String> names = new ArrayList<>();
         if (followed != null) {
             names.add("cluster");
@@ -118,7 +137,24 @@ final class PoolOptions {
             help.add(new RoutedPlacement.Help(
                     helper("--failover", failovers, name, names), helper("--warm-up", warmUps, name, names)));
         }
-        return listener -> new RoutedSource(placements, parsed, help, followed, listener);
+        Ejections.Rule ejection = ejection(settings);
+        return listener -> {
+            RoutedSource source = new RoutedSource(placements, parsed, help, followed, listener);
+            return ejection == null ? source : source.ejecting(ejection);
+        };
+    }
+
+    private Ejections.@Nullable Rule ejection(ProxySettings settings) throws IOException {
+        if (ejectAfter == 0) {
+            return null;
+        }
+        if (ejectAfter < 0 || ejectForMs < 1 || pools.isEmpty()) {
+            throw new IllegalArgumentException("--eject-after " + ejectAfter + ", --eject-for " + ejectForMs
+                    + " (expected: positive numbers, with --pool)");
+        }
+        NodeLogin login = BackendOptions.login(settings);
+        int timeoutMs = Math.toIntExact(settings.clients().nodes().answerMs());
+        return new Ejections.Rule(ejectAfter, ejectForMs, server -> login.getsReplyFrom(server, timeoutMs));
     }
 
     private Distribution distribution() {

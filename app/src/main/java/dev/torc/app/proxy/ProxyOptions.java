@@ -312,7 +312,7 @@ final class ProxyOptions {
     Function<Consumer<Placement>, TopologySource> source(ProxySettings settings) throws IOException {
         cluster.checkSource(!pools.isEmpty());
         boolean memcached = pools.speakMemcached(cluster.isGiven(), memcachedPort != 0 || socket != null);
-        return pools.source(cluster.source(settings, certificates), memcached);
+        return pools.source(cluster.source(settings, certificates), memcached, settings);
     }
 
     private long itemMax() {

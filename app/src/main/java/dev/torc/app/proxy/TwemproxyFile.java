@@ -26,6 +26,8 @@ final class TwemproxyFile {
     private final List<String> servers = new ArrayList<>();
     private String listen = "";
     private boolean isRedis;
+    private boolean ejects;
+    private String failureLimit = "2";
     private @Nullable String password;
 
     /** @throws IllegalArgumentException if the proxy does not support what the file says; the message names the line */
@@ -70,10 +72,13 @@ final class TwemproxyFile {
         String value = ProxyFile.unquoted(setting.group(2).strip());
         switch (setting.group(1)) {
             case "listen" -> listen = value;
-            case "redis" -> {
-                require(line, value.matches("(?i)true|false"), "true or false");
-                isRedis = Boolean.parseBoolean(value);
+            case "redis" -> isRedis = flag(line, value);
+            case "auto_eject_hosts" -> ejects = flag(line, value);
+            case "server_failure_limit" -> {
+                require(line, value.matches("[0-9]{1,9}"), "a number");
+                failureLimit = Integer.toString(Math.max(1, Integer.parseInt(value)));
             }
+            case "server_retry_timeout" -> options.add("--eject-for=" + value);
             case "hash" -> options.add("--hash=" + value);
             case "hash_tag" -> options.add("--hash-tag=" + value);
             case "client_connections" -> {
@@ -93,8 +98,16 @@ final class TwemproxyFile {
             case "redis_db" -> options.add("--database=" + value);
             case "redis_auth" -> password = value;
             case "servers" -> require(line, value.isEmpty(), "a line '- HOST:PORT:WEIGHT' for each server");
-            default -> LOG.warn("{}:{}: '{}' has no effect", file, line.number(), line.text());
+            case "backlog", "preconnect", "server_connections", "tcpkeepalive", "reuseport" ->
+                LOG.info(
+                        "{}:{}: '{}' is not needed: the proxy tunes its connections", file, line.number(), line.text());
+            default -> throw wrong(line, "a setting of twemproxy");
         }
+    }
+
+    private boolean flag(Line line, String value) {
+        require(line, value.matches("(?i)true|false"), "true or false");
+        return Boolean.parseBoolean(value);
     }
 
     private void require(Line line, boolean isSo, String expected) {
@@ -133,6 +146,9 @@ final class TwemproxyFile {
         }
         if (!isRedis) {
             all.add("--pool-protocol=memcached");
+        }
+        if (ejects) {
+            all.add("--eject-after=" + failureLimit);
         }
         all.add("--pool=" + pool + "=" + String.join(",", servers));
         return all;

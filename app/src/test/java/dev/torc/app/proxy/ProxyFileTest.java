@@ -2,13 +2,17 @@ package dev.torc.app.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Forwarder;
+import dev.torc.peers.FreePort;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.server.RunningServer;
+import dev.torc.server.TestClient;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
 import java.io.IOException;
@@ -237,6 +241,55 @@ class ProxyFileTest {
         assertThat(options.settings().clients().clientsMax()).isPositive();
         assertThat(options.backends()).contains(List.of("alpha=127.0.0.1:6379:1"));
         assertThatThrownBy(() -> read("a:\n  redis: yes\n")).hasMessageContaining("true or false");
+    }
+
+    @Test
+    void aDeadServerIsEjectedUntilItAnswersAgain() throws IOException {
+        int port = FreePort.find();
+        try (RunningServer stable = new RunningServer();
+                RunningServer flaky = new RunningServer();
+                Forwarder way = new Forwarder(flaky.port())) {
+            ProxyOptions options = read("""
+                    alpha:
+                      listen: 127.0.0.1:%d
+                      redis: true
+                      timeout: 500
+                      auto_eject_hosts: true
+                      server_retry_timeout: 200
+                      server_failure_limit: 1
+                      servers:
+                       - %s:1 one
+                       - 127.0.0.1:%d:1 two
+                    """.formatted(port, stable.address(), way.port()));
+            ProxySettings settings = options.settings();
+            try (ProxyServer _ = new ProxyServer("test", settings, options.source(settings));
+                    TestClient client = new TestClient(port);
+                    TestClient atStable = stable.connect();
+                    TestClient atFlaky = flaky.connect()) {
+                await().until(() ->
+                        storesAll(client, "first") && atFlaky.ask("DBSIZE").matches(":[1-9].*"));
+                String moved = atFlaky.ask("RANDOMKEY");
+
+                way.pause();
+                await().until(() -> storesAll(client, "second"));
+                assertThat(atStable.ask("DBSIZE")).isEqualTo(":20");
+                assertThat(client.ask("GET " + moved)).isEqualTo("second");
+
+                way.resume();
+                await().until(() -> storesAll(client, "third")
+                        && atFlaky.ask("GET " + moved).equals("third"));
+            }
+        }
+        assertThatThrownBy(() -> read("a:\n  auto_eject: true\n")).hasMessageContaining("a setting of twemproxy");
+    }
+
+    private static boolean storesAll(TestClient client, String value) throws IOException {
+        for (int i = 0; i < 20; i++) {
+            if (!client.ask("SET " + i + ":key " + value).equals("+OK")) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.transport.ClientSockets;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,16 @@ public record NodeLogin(
             if (e instanceof ErrorReplyException refusal && refusal.kind() == ErrorKind.WRONG_LOGIN) {
                 throw new IOException(node + " refuses the login: " + refusal.text(), e);
             }
+        }
+    }
+
+    /** Whether a server replies anything in time, in Redis's or memcached's protocol. Does not log in. */
+    public boolean getsReplyFrom(NodeAddress server, int timeoutMs) {
+        try (Socket socket = ClientSockets.connect(server.host(), server.port(), tls, timeoutMs, timeoutMs)) {
+            socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
+            return socket.getInputStream().read() >= 0;
+        } catch (IOException _) {
+            return false;
         }
     }
 

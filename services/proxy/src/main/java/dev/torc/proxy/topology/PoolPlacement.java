@@ -3,6 +3,7 @@ package dev.torc.proxy.topology;
 import dev.torc.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,16 @@ public final class PoolPlacement implements Placement {
             address.lookUp();
             shards.add(new Shard(i, address, List.of()));
         }
+    }
+
+    /** Returns the pool of the other servers, or this pool if none would be left. */
+    PoolPlacement without(Set<NodeAddress> ejected) {
+        List<PoolServer> left = servers.stream()
+                .filter(server -> !ejected.contains(server.address()))
+                .toList();
+        return left.isEmpty() || left.equals(servers)
+                ? this
+                : new PoolPlacement(left, hash, distribution, tag, memcached);
     }
 
     @Override

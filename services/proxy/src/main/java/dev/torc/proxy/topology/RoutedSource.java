@@ -2,17 +2,21 @@ package dev.torc.proxy.topology;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Combines fixed pools with at most one cluster, whose topology is followed. */
+/** Combines pools with at most one cluster, whose topology is followed. */
 public final class RoutedSource implements TopologySource {
     private final List<Placement> pools;
     private final List<RoutedPlacement.Route> routes;
     private final List<RoutedPlacement.Help> help;
     private final Consumer<Placement> listener;
     private final @Nullable TopologySource cluster;
+    private @Nullable Ejections ejections;
+    private Set<NodeAddress> ejected = Set.of();
+    private @Nullable Placement ofCluster;
 
     /**
      * @param routes name targets by index; 0 is the cluster if there is one, and the pools follow
@@ -32,16 +36,33 @@ public final class RoutedSource implements TopologySource {
         this.cluster = cluster == null ? null : cluster.apply(this::moved);
     }
 
-    private void moved(Placement now) {
+    /** Makes the pools leave out servers that do not answer. Call it before the source is used. */
+    public RoutedSource ejecting(Ejections.Rule rule) {
+        List<NodeAddress> servers = pools.stream()
+                .flatMap(pool -> pool.shards().stream())
+                .map(Shard::primary)
+                .distinct()
+                .toList();
+        ejections = new Ejections(servers, rule, this::eject);
+        return this;
+    }
+
+    private synchronized void moved(Placement now) {
+        ofCluster = now;
         listener.accept(joined(now));
     }
 
-    private Placement joined(@Nullable Placement first) {
+    private synchronized void eject(Set<NodeAddress> servers) {
+        ejected = servers;
+        listener.accept(ofCluster == null ? first() : joined(ofCluster));
+    }
+
+    private synchronized Placement joined(@Nullable Placement first) {
         List<Placement> all = new ArrayList<>();
         if (first != null) {
             all.add(first);
         }
-        all.addAll(pools);
+        pools.forEach(pool -> all.add(pool instanceof PoolPlacement servers ? servers.without(ejected) : pool));
         return all.size() == 1 ? all.getFirst() : new RoutedPlacement(all, routes, help);
     }
 
@@ -49,6 +70,9 @@ public final class RoutedSource implements TopologySource {
     public void suspect() {
         if (cluster != null) {
             cluster.suspect();
+        }
+        if (ejections != null) {
+            ejections.suspect();
         }
     }
 
@@ -92,6 +116,9 @@ public final class RoutedSource implements TopologySource {
     public void close() {
         if (cluster != null) {
             cluster.close();
+        }
+        if (ejections != null) {
+            ejections.close();
         }
     }
 }
