@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class TestClient implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
+
+    /** The elements of arrays whose header was read. */
+    private long unreadElements;
 
     public TestClient(int port) throws IOException {
         this(port, null);
@@ -48,10 +53,22 @@ public final class TestClient implements AutoCloseable {
         socket.shutdownOutput();
     }
 
-    /** Sends an inline command and returns its reply. */
+    /** Sends an inline command and returns its reply, or the header of an array. */
     public String ask(String command) throws IOException {
+        if (unreadElements > 0) {
+            throw new IllegalStateException(unreadElements + " elements of the previous reply are unread");
+        }
         send(command + "\r\n");
         return reply();
+    }
+
+    /** Sends an inline command and returns its whole reply, with nested arrays flattened. */
+    public List<String> askAll(String command) throws IOException {
+        List<String> parts = new ArrayList<>(List.of(ask(command)));
+        while (unreadElements > 0) {
+            parts.add(reply());
+        }
+        return parts;
     }
 
     /** Returns a field of INFO, or {@code none}. */
@@ -67,6 +84,10 @@ public final class TestClient implements AutoCloseable {
     /** Reads the next reply: a bulk's text, or its line with its type. */
     public String reply() throws IOException {
         String line = line();
+        unreadElements = Math.max(0, unreadElements - 1);
+        if (line.charAt(0) == '*') {
+            unreadElements += Math.max(0, Long.parseLong(line.substring(1)));
+        }
         if (line.charAt(0) != '$' || line.equals("$-1")) {
             return line;
         }
