@@ -74,6 +74,9 @@ class ConsoleHealthTest {
                     browser.evaluate("document.querySelector('.console-line').requestSubmit()");
                     assertThat(browser.texts(".log")).contains("Unavailable, and so left out: 127.0.0.1:");
                 });
+                browser.type(".prompt", "TIME");
+                browser.evaluate("document.querySelector('.console-line').requestSubmit()");
+                browser.awaitText(".log", "not to the 1 other node");
                 browser.open("http://127.0.0.1:" + server.port() + "/#/overview");
 
                 second.stop();

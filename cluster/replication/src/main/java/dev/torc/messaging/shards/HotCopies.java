@@ -84,6 +84,15 @@ final class HotCopies {
         return others < KEYS_MAX && keyspace.note(0, text, number) ? COPIES : 0;
     }
 
+    /** Does what {@link ShardCommands#copiesLeftMs} says. */
+    long leftMs(byte[] name) {
+        String text = WORD + new String(name, StandardCharsets.ISO_8859_1);
+        return server.keyspace().notes().of(WORD).stream()
+                .filter(note -> note.text().equals(text))
+                .mapToLong(note -> Math.max(0, note.number() + WANTED_MS - server.wallMs()))
+                .sum();
+    }
+
     private static boolean isWanted(Notes.Note note, long nowMs) {
         return nowMs - note.number() <= WANTED_MS;
     }

@@ -106,6 +106,11 @@ public final class ShardCommands implements AllShards, AutoCloseable {
         return copies.keep(key, forMs);
     }
 
+    @Override
+    public long copiesLeftMs(byte[] key) {
+        return copies.leftMs(key);
+    }
+
     /**
      * Ends overdue commands and outdated links, updates the copies of hot keys, and finishes abandoned transactions.
      * Called ten times a second.

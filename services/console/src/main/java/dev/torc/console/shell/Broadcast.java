@@ -32,11 +32,16 @@ record Broadcast(CommandTable.Info info, List<Node> nodes) {
                 });
     }
 
-    /** Returns how many nodes are unaffected because the command was sent to only one. */
-    int otherNodes(SlotMap map) {
-        boolean reachesAll =
-                isFor("all_shards") || PASSED_ON.matcher(info.name()).matches();
-        return reachesAll ? 0 : allNodes(map).size() - nodes.size();
+    /**
+     * Returns how many nodes are unaffected because the command was sent to only one.
+     *
+     * @param unlisted the nodes that the map omits, because they are down or syncing
+     */
+    int otherNodes(SlotMap map, int unlisted) {
+        boolean reachesAll = isFor("all_shards")
+                || isFor("all_nodes")
+                || PASSED_ON.matcher(info.name()).matches();
+        return reachesAll ? 0 : allNodes(map).size() + unlisted - nodes.size();
     }
 
     /** Whether the command is sent as the given {@code request_policy} says. */
@@ -49,7 +54,7 @@ record Broadcast(CommandTable.Info info, List<Node> nodes) {
     }
 
     /** Returns the primaries, and then their replicas. */
-    private static List<Node> allNodes(SlotMap map) {
+    static List<Node> allNodes(SlotMap map) {
         return Stream.concat(
                         map.primaries().stream(),
                         map.primaries().stream().flatMap(primary -> map.replicas(primary).stream()))

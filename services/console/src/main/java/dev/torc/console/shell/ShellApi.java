@@ -85,9 +85,12 @@ public final class ShellApi {
                 List<String> reached =
                         broadcast.nodes().stream().map(Node::address).toList();
                 data.put("nodes", reached);
-                data.put("otherNodes", broadcast.otherNodes(map));
+                List<String> listed =
+                        Broadcast.allNodes(map).stream().map(Node::address).toList();
+                List<String> unlisted = map.isCluster() ? watcher.nodesExcept(listed) : List.of();
+                data.put("otherNodes", broadcast.otherNodes(map, unlisted.size()));
                 if (map.isCluster() && broadcast.isFor("all_nodes")) {
-                    data.put("missedNodes", watcher.nodesExcept(reached));
+                    data.put("missedNodes", unlisted);
                 }
             }
             for (Node node : broadcast.nodes()) {

@@ -214,7 +214,9 @@ class AllShardsTest {
                 await().until(() -> copiesAre(nodes, null));
                 owner.set("a", "4");
                 await().until(() -> copiesAre(nodes, "4"));
+                assertThat((Long) owner.sendCommand(TORC, "SPREAD", "a", "TTL")).isBetween(1L, 60L);
                 assertThat(owner.sendCommand(TORC, "SPREAD", "a", "FOR", "0")).isEqualTo(0L);
+                assertThat(owner.sendCommand(TORC, "SPREAD", "a", "TTL")).isEqualTo(0L);
                 await().until(() -> copiesAre(nodes, null));
                 assertThatThrownBy(() -> owner.sendCommand(TORC, "SPREAD", "a", "FOR", "-1"))
                         .hasMessageContaining("expected: 1 to");

@@ -71,4 +71,7 @@ public interface AllShards {
      * @return how many copies there are; 0 also if too many keys have copies, or the key is too long
      */
     int keepCopies(byte[] key, long forMs);
+
+    /** Returns for how much longer a key's copies are kept, or 0 if it has none. */
+    long copiesLeftMs(byte[] key);
 }

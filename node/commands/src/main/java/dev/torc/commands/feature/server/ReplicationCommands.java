@@ -165,10 +165,15 @@ public final class ReplicationCommands {
         }
     }
 
-    /** TORC SPREAD key [FOR seconds]: keeps copies of a hot key on other shards, by default for a minute. */
+    /** TORC SPREAD key [FOR seconds | TTL]: keeps copies of a hot key on other shards, by default for a minute. */
     private static void spread(Call call) {
         if (call.server().cluster() == null) {
             throw new CommandException(Errors.NO_CLUSTER);
+        }
+        if (call.count() == 4 && call.is(3, "ttl")) {
+            long leftMs = call.server().replication().allShards().copiesLeftMs(call.bytes(2));
+            call.reply().integer(Math.ceilDiv(leftMs, 1000));
+            return;
         }
         boolean isTimed = call.count() > 3;
         if (isTimed && (call.count() != 5 || !call.is(3, "for"))) {

@@ -2,7 +2,7 @@
 
 import {balance, canBalance} from './actions.js';
 import {command, get, sessionFor} from './api.js';
-import {attempt, confirm, h, isBinary, isSame, percent, plural, text, toast} from './dom.js';
+import {attempt, confirm, h, isSame, percent, plural, text, toast} from './dom.js';
 
 const PROXY_BYTES_MAX = 16 << 10;
 const COPY_BYTES_MAX = 64 << 10;
@@ -86,15 +86,15 @@ export async function remedies(hot) {
   const {key, db, node} = hot;
   const found = await attempt(() => Promise.all([
     get('v1/cluster'), sessionFor(key, db), quietly(db, 'TYPE', key), quietly(db, 'STRLEN', key),
-    !isBinary(key) && quietly(db, 'EXISTS', `{0}hot:${key}`)]));
+    quietly(db, 'TORC', 'SPREAD', key, 'TTL')]));
   if (!found) {
     return;
   }
-  const [state, session, type, stringLength, copy] = found;
+  const [state, session, type, stringLength, copySeconds] = found;
   const shard = state.shards.find(other => other.nodes.some(({address}) => address === node));
   const part = shard?.busiestKey?.db === db && isSame(shard.busiestKey.key, key) ? shard.busiestKey.part : undefined;
   const length = [undefined, 'string', 'none'].includes(type) ? stringLength : Infinity;
-  const facts = {key, db, node, state, session, shard, part, length, hasCopies: copy === 1};
+  const facts = {key, db, node, state, session, shard, part, length, hasCopies: copySeconds > 0};
   const order = part > BALANCED_PART
       ? [proxy, nearCache, replicas, copies, neighbours] : [neighbours, proxy, nearCache, replicas, copies];
   await confirm(`What helps with ${text(key)}`, [
