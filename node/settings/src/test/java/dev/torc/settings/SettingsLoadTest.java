@@ -203,7 +203,7 @@ class SettingsLoadTest {
         assertThat(settings.get(List.of("primaryauth"))).containsExactly(new Settings.Pair("primaryauth", "secret"));
 
         assertThatThrownBy(() -> load("import-mode yes")).hasMessageContaining("does not support this value");
-        assertThatThrownBy(() -> load("rdma-port 6379")).hasMessageContaining("must be one of");
+        assertThatThrownBy(() -> load("rdma-port 6379")).hasMessageContaining("does not support this value");
     }
 
     @Test
