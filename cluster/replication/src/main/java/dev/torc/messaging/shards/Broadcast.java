@@ -3,6 +3,7 @@ package dev.torc.messaging.shards;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ClusterView.Shard;
+import dev.torc.links.Login;
 import dev.torc.messaging.shards.ShardLink.Answer;
 import dev.torc.protocol.reply.Errors;
 import java.util.ArrayList;
@@ -26,7 +27,12 @@ final class Broadcast extends Rounds {
 
     private static final long PAUSE_MS = 50;
 
+    private static final byte[] PING = Login.command(List.of("PING"));
+
+    static final long NOT_RUN = -1;
+
     private final ShardLinks links;
+    private final long ranHereUnder;
     private final int db;
     private final int carrier;
     private final byte[] command;
@@ -37,10 +43,14 @@ final class Broadcast extends Rounds {
     /** Whether all shards have run the command. Some may still have to learn the highest number. */
     private boolean hasRun;
 
-    /** @param loop the number of the event loop that the command comes from */
-    Broadcast(ServerState server, ShardLinks links, int loop, int db, byte[] command) {
+    /**
+     * @param loop the number of the event loop that the command comes from
+     * @param ranHereUnder the version of the topology under which this shard has run it, or {@link #NOT_RUN}
+     */
+    Broadcast(ServerState server, ShardLinks links, int loop, int db, byte[] command, long ranHereUnder) {
         super(server, links, WAIT_MS, PAUSE_MS);
         this.links = links;
+        this.ranHereUnder = ranHereUnder;
         this.db = db;
         this.command = command;
         this.carrier = ShardLinks.carrierOf(loop, view());
@@ -58,7 +68,9 @@ final class Broadcast extends Rounds {
 
     @Override
     CompletableFuture<Answer> send(Shard shard) {
-        return links.to(view(), shard, db, carrier).send(command);
+        // A shard that has run the command is still asked for its number.
+        boolean hasRunThere = view().epoch() == ranHereUnder && shard.equals(view().myShard());
+        return links.to(view(), shard, db, carrier).send(hasRunThere ? PING : command);
     }
 
     @Override

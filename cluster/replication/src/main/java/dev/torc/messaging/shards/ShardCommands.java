@@ -14,9 +14,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 
 /**
  * Runs commands on all shards' primaries, each as a {@link Broadcast} or a {@link ScatterGather}. An event loop sends
@@ -54,28 +54,37 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     public Result run(Client client, int db, List<byte[]> words) {
         byte[] command = RespClient.encode(words);
         int loop = client.connection().loopNumber();
-        Result result =
-                Wait.<Result>ask(client, ByteBuffer.wrap(command), wait -> start(loop, db, command, wait::answer));
+        Result result = Wait.<Result>ask(client, ByteBuffer.wrap(command), wait -> {
+            var _ = start(loop, db, command, Broadcast.NOT_RUN).thenAccept(wait::answer);
+        });
         return result == null ? new Pending() : result;
     }
 
     @Override
     public void run(int db, List<byte[]> words) {
-        start(0, db, RespClient.encode(words), answer -> {
+        var _ = runAndLog(db, words, Broadcast.NOT_RUN);
+    }
+
+    @Override
+    public CompletableFuture<Result> passOn(List<byte[]> words, long epoch) {
+        return runAndLog(0, words, epoch);
+    }
+
+    private CompletableFuture<Result> runAndLog(int db, List<byte[]> words, long ranHereUnder) {
+        String name = new String(words.getFirst(), StandardCharsets.ISO_8859_1);
+        return start(0, db, RespClient.encode(words), ranHereUnder).whenComplete((answer, _) -> {
             if (answer instanceof Failed(String error)) {
-                server.log().warn("{}: {}", new String(words.getFirst(), StandardCharsets.ISO_8859_1), error);
+                server.log().warn("{}: {}", name, error);
             }
         });
     }
 
-    private void start(int loop, int db, byte[] command, Consumer<Result> then) {
-        Broadcast broadcast = new Broadcast(server, links, loop, db, command);
+    private CompletableFuture<Result> start(int loop, int db, byte[] command, long ranHereUnder) {
+        Broadcast broadcast = new Broadcast(server, links, loop, db, command, ranHereUnder);
         underWay.add(broadcast);
-        var _ = broadcast.result().thenAccept(answer -> {
-            underWay.remove(broadcast);
-            then.accept(answer);
-        });
+        CompletableFuture<Result> result = broadcast.result().whenComplete((_, _) -> underWay.remove(broadcast));
         broadcast.beginRound();
+        return result;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.feature.caching.ScriptInvalidations;
 import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.combinations.Combination.Need;
 import dev.torc.commands.feature.combinations.CombinationChecks;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Refuses a script's commands that would need other shards, because a script runs on one. If the source shows that such
  * a command is coming, the script's writes are refused too, so that it has no effect. While there is one shard, it
  * records the same commands instead, so that a split can allow for them. One per event loop.
+ *
+ * <p>{@link ScriptInvalidations} are the exception, except in a transaction: the other shards may be holding its
+ * reservations, for which an invalidation would wait.
  */
 final class ScriptReach implements AdmissionCheck {
     /** Cluster clients send these to each shard on purpose, but a proxy's clients expect the whole database. */
@@ -35,14 +39,25 @@ final class ScriptReach implements AdmissionCheck {
     /** The topology when the script began, so that a new shard cannot stop it halfway. */
     private @Nullable ClusterView view;
 
+    private boolean isInTransaction;
+
     ScriptReach(ServerState server) {
         this.server = server;
     }
 
-    /** @param commands see {@link dev.torc.commands.call.InnerCommands#begin} */
-    void beginScript(List<CommandSpec> commands) {
+    /** Does its part of {@link dev.torc.commands.call.InnerCommands#begin}. */
+    @Nullable String beginScript(Call call, List<CommandSpec> commands) {
         foreseen = commands;
         view = server.cluster() instanceof Cluster cluster ? cluster.view() : null;
+        isInTransaction = call.client().inExec();
+        return view != null && !commands.isEmpty() && !isInTransaction && wouldMissAShard(view)
+                ? "TRYAGAIN the script's INVALIDATE would not reach a shard that has no primary"
+                : null;
+    }
+
+    private boolean wouldMissAShard(ClusterView view) {
+        return foreseen.stream().anyMatch(ScriptInvalidations::covers)
+                && view.shards().stream().anyMatch(shard -> shard.primary().failed() && !shard.equals(view.myShard()));
     }
 
     @Override
@@ -67,7 +82,9 @@ final class ScriptReach implements AdmissionCheck {
     /** @param spec the call's own command, or a foreseen one whose arguments are not known yet */
     private @Nullable String refusal(Call call, CommandSpec spec, ClusterView view) {
         boolean isBroadcast = server.commands().isForAllShards(spec);
-        if (!isBroadcast && !ON_ALL_KEYS.contains(spec.fullName())) {
+        if (isBroadcast
+                ? !isInTransaction && ScriptInvalidations.covers(spec)
+                : !ON_ALL_KEYS.contains(spec.fullName())) {
             return null;
         }
         boolean isInDatabase = isBroadcast

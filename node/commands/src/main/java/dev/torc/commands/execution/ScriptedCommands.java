@@ -54,8 +54,7 @@ final class ScriptedCommands implements InnerCommands {
         clock.scriptBegins();
         fastPath.close();
         wasShort = true;
-        rules.reach().beginScript(foreseen);
-        return rules.begin(flags);
+        return rules.reach().beginScript(call, foreseen) instanceof String refusal ? refusal : rules.begin(flags);
     }
 
     @Override

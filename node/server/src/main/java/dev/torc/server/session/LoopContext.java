@@ -5,6 +5,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.execution.Dispatcher;
+import dev.torc.commands.feature.caching.ScriptInvalidations;
 import dev.torc.commands.feature.cluster.KeyspaceReads;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.shield.ReplicaMisses;
@@ -71,6 +72,7 @@ final class LoopContext {
     final CommitFence fence;
     final TurnNeeds needs;
     final KeyspaceReads keyspaceReads;
+    final ScriptInvalidations scriptInvalidations;
     final ReplicaMisses misses;
     private RequestLimits limits = RequestLimits.DEFAULT;
     private @Nullable MemcachedRunner memcached;
@@ -105,6 +107,7 @@ final class LoopContext {
         this.held = HeldReplies.create(server, loop, log);
         this.needs = new TurnNeeds(log, TurnWrites.of(call), held);
         this.keyspaceReads = KeyspaceReads.of(call);
+        this.scriptInvalidations = ScriptInvalidations.of(call);
         this.misses = ReplicaMisses.of(call);
         persistence.onSynced(held::moved);
         this.fence = new CommitFence(this);

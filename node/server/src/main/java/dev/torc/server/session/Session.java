@@ -25,6 +25,7 @@ import dev.torc.transport.ConnectionHandler;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -266,10 +267,19 @@ class Session implements ConnectionHandler, ClientConnection {
         if (context.keyspaceReads.takeAny()) {
             held().addAllUntil(context.fence.pass().thenAccept(this::closeUnlessCommitted));
         }
+        if (context.scriptInvalidations.take() instanceof CompletableFuture<Boolean> confirmed) {
+            held().addAllUntil(confirmed.thenAcceptAsync(this::closeUnlessInvalidated, this::onLoop));
+        }
         if (held != null) {
             held.replied();
         }
         return done;
+    }
+
+    private void closeUnlessInvalidated(boolean isConfirmed) {
+        if (!isConfirmed && !broken) {
+            breakOff("a shard has not confirmed its script's INVALIDATE");
+        }
     }
 
     HeldOutput held() {

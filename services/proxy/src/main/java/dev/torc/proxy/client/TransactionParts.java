@@ -104,9 +104,10 @@ final class TransactionParts {
         }
     }
 
-    /** Whether a command concerns the keys of all shards, and a part can hold it. */
+    /** Whether a command concerns all shards, and a part can hold it. */
     static boolean isForAllShards(CommandSpec spec) {
-        return spec.has(Trait.INVALIDATES) && Merges.isPassedOn(spec)
+        return spec.has(Trait.IN_EACH_PART)
+                || spec.has(Trait.INVALIDATES) && Merges.isPassedOn(spec)
                 || spec.tips().contains("request_policy:all_shards")
                         && spec.in(AclCategory.KEYSPACE)
                         && (spec.isReadonly() || spec.isWrite());

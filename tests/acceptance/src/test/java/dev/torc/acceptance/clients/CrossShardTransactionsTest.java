@@ -112,6 +112,25 @@ class CrossShardTransactionsTest {
     }
 
     @Test
+    void aTransactionLoadsAScriptOnAllShardsAndCountsReplicas() throws IOException {
+        String digest = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
+        List<RespReply> replies = say(
+                proxy.port(),
+                "MULTI; SCRIPT FLUSH; SCRIPT EXISTS %s; SET a 1; SET b 1; WAIT 9 0; WAITAOF 0 0 0; EXEC"
+                        .formatted(digest));
+        assertThat(replies.getLast().wire().replace("\r\n", " "))
+                .matches("\\*6 \\+OK \\*1 :0 \\+OK \\+OK :\\d \\*2 :\\d :\\d ");
+
+        try (RespConnection client = new RespConnection("127.0.0.1", proxy.port(), 60_000)) {
+            client.expect("MULTI");
+            client.expect("SCRIPT", "LOAD", "return 1");
+            client.expect("EVALSHA", digest, "1", "a");
+            client.expect("EVALSHA", digest, "1", "b");
+            assertThat(client.expect("EXEC").wire()).isEqualTo("*3\r\n$40\r\n" + digest + "\r\n:1\r\n:1\r\n");
+        }
+    }
+
+    @Test
     void aCommandThatCannotSpanShardsIsQueuedAndFailsTheWholeTransaction() throws IOException {
         List<RespReply> replies = say(proxy.port(), "MULTI; SET a 1; RENAME a b; EXEC; EXISTS a b");
 

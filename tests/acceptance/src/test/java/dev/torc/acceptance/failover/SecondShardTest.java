@@ -62,8 +62,12 @@ class SecondShardTest {
     private static void assertWhatNoRuleCoversStopsTheSplit(SessionCluster cluster) throws IOException {
         assertStopsTheSplit(
                 cluster,
-                "INVALIDATE TAG in EVAL",
-                client -> client.expect("EVAL", "redis.call('INVALIDATE', 'TAG', 't')", "0"));
+                "INVALIDATE ALL in EVAL",
+                client -> client.expect(
+                        "EVAL",
+                        "if ARGV[1] then redis.call('INVALIDATE', 'ALL') end redis.call('DEL', KEYS[1])",
+                        "1",
+                        "k"));
         assertStopsTheSplit(
                 cluster,
                 "NO-CLUSTER in EVAL",
@@ -84,9 +88,8 @@ class SecondShardTest {
                 client -> client.callAll(List.of(List.of("MULTI"), List.of("SELECT", "1"), List.of("EXEC"))));
         assertStopsTheSplit(
                 cluster,
-                "SCRIPT LOAD INSIDE MULTI",
-                client -> client.callAll(
-                        List.of(List.of("MULTI"), List.of("SCRIPT", "LOAD", "return 1"), List.of("EXEC"))));
+                "SCAN INSIDE MULTI",
+                client -> client.callAll(List.of(List.of("MULTI"), List.of("SCAN", "0"), List.of("EXEC"))));
         assertStopsTheSplit(cluster, "MULTI OF OVER 8 MB", client -> {
             client.expect("MULTI");
             IntStream.range(0, 9).forEach(i -> client.expect("SETEX", "big:" + i, "1", "x".repeat(1 << 20)));

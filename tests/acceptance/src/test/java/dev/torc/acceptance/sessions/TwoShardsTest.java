@@ -175,7 +175,38 @@ class TwoShardsTest {
         assertThat(eval("redis.call('invalidate', 'match', 'a*') return redis.call('exists', 'a')"))
                 .isEqualTo(":0\r\n");
         assertThat(eval("return redis.call('flushall')")).startsWith(ONE_SHARD);
-        assertThat(eval("return redis.call('invalidate', 'tag', 't')")).startsWith(ONE_SHARD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'tag', 'page:1'", "'family', 'page:'", "'tag', 'other', 'page:1'"})
+    void aScriptInvalidatesOnAllShardsBeforeItsReplyAndKeepsWhatItWritesAfterwards(String words) {
+        String[] keys = IntStream.range(0, 20).mapToObj(i -> "entry" + i).toArray(String[]::new);
+        for (int round = 0; round < 20; round++) {
+            for (String key : keys) {
+                application.expect("SET", key, "stale", "TAGS", "1", "page:1");
+            }
+            assertThat(eval("redis.call('invalidate', " + words + ")"
+                            + " return redis.call('set', KEYS[1], 'fresh', 'TAGS', 1, 'page:1')"))
+                    .isEqualTo("+OK\r\n");
+            assertThat(say(application, "EXISTS " + String.join(" ", keys) + "; GET k"))
+                    .isEqualTo(":0 $5 fresh");
+        }
+    }
+
+    @Test
+    void aScriptInvalidatesManyTags() {
+        for (int i = 0; i < 2_500; i += 50) {
+            application.expect("SET", "entry" + i, "stale", "TAGS", "1", "tag" + i);
+        }
+        eval("for i = 0, 2499 do redis.call('invalidate', 'tag', 'tag' .. i) end");
+        assertThat(say(application, "KEYS entry*")).isEqualTo("*0");
+    }
+
+    @Test
+    void aScriptInATransactionMayNotInvalidate() {
+        application.expect("MULTI");
+        application.expect("EVAL", "redis.call('set', KEYS[1], 1) redis.call('invalidate', 'tag', 't')", "1", "k");
+        assertThat(say(application, "EXEC; EXISTS k")).contains(ONE_SHARD).endsWith(":0");
     }
 
     private RespConnection administrator() throws IOException {

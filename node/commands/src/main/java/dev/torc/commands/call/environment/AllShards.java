@@ -2,6 +2,7 @@ package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -50,6 +51,14 @@ public interface AllShards {
 
     /** Runs a command on all shards' primaries without a client. A failure is logged. */
     void run(int db, List<byte[]> words);
+
+    /**
+     * Runs a command in database 0 on the other shards' primaries, after it has run here. A failure is logged.
+     *
+     * @param epoch the version of the topology under which it ran. Under another one it runs here again, because keys
+     *     may have arrived
+     */
+    CompletableFuture<Result> passOn(List<byte[]> words, long epoch);
 
     /**
      * Asks the primaries of all shards that have slots, until all have answered under one version of the topology. A

@@ -91,6 +91,8 @@ public enum Trait {
 
     /** A proxy may split the command by key, because its keys do not depend on each other. */
     DIVISIBLE,
+    /** In a transaction, a proxy runs the command on every shard, although it concerns no keys. */
+    IN_EACH_PART,
     /** The command's keys may be in several slots of one shard, whatever {@code cluster-multi-slot-commands} says. */
     SEVERAL_SLOTS,
     /** Although all shards run it, it concerns only the caller's database. */

@@ -49,6 +49,7 @@ final class Invalidate {
     static void tag(Call call) {
         if (!RegionWait.isUnderWay(call.client())) {
             call.keyspace().invalidations().invalidate(call.states().get(NAMED_TAGS));
+            ScriptInvalidations.passOn(call);
         }
         if (call.client().forOneShard() || !RegionWait.isAskedFor(call)) {
             call.reply().ok();
@@ -61,6 +62,7 @@ final class Invalidate {
     static void family(Call call) {
         long family = call.is(2, "*") ? TagHash.ALL_FAMILIES : TagHash.familyOf(Tags.hash(call, 2));
         call.keyspace().invalidations().invalidate(_ -> family, 1, Cause.COMMAND, call.nowMs());
+        ScriptInvalidations.passOn(call);
         call.reply().ok();
     }
 

@@ -36,7 +36,7 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
         SEVERAL_DATABASES,
         /** MOVE or COPY took these keys to or from another database, which works only if no rule covers them. */
         NO_RULE,
-        /** A client has done something that several shards refuse under any rule, such as INVALIDATE in a script. */
+        /** A client has done something that several shards refuse under any rule, such as FLUSHALL in a script. */
         ONLY_SHARD;
 
         public String word() {

@@ -44,18 +44,7 @@ public final class CombinationChecks {
 
     /** A proxy with several shards answers these itself, or walks the shards for them. */
     private static final Set<String> OF_PROXIES = Set.of(
-            "auth",
-            "client",
-            "cluster",
-            "commandlog",
-            "hello",
-            "readonly",
-            "readwrite",
-            "scan",
-            "select",
-            "slowlog",
-            "wait",
-            "waitaof");
+            "auth", "client", "cluster", "commandlog", "hello", "readonly", "readwrite", "scan", "select", "slowlog");
 
     private static final int SCRIPT_NAME_BYTES = 40;
     private static final long NO_KEY = 0;
@@ -150,7 +139,8 @@ public final class CombinationChecks {
     private static boolean failsInsideMulti(CommandSpec spec) {
         boolean isForAll =
                 spec.tips().contains("request_policy:all_shards") || spec.tips().contains("request_policy:all_nodes");
-        boolean isDivided = spec.in(AclCategory.KEYSPACE) || spec.has(Trait.INVALIDATES);
+        boolean isDivided =
+                spec.in(AclCategory.KEYSPACE) || spec.has(Trait.INVALIDATES) || spec.has(Trait.IN_EACH_PART);
         return OF_PROXIES.contains(
                         Objects.requireNonNullElse(spec.container(), spec).name())
                 || (isForAll

@@ -65,7 +65,7 @@ class CombinationsTest {
             EVAL redis.call('KEYS','*x') 1 a                             | DATABASE [all keys]
             EVAL redis.call('DBSIZE') 1 a                                | DATABASE [all keys]
             EVAL redis.call('INVALIDATE','MATCH','a*') 1 a               | DATABASE [all keys]
-            EVAL redis.call('INVALIDATE','TAG','t') 1 a                  | ONLY_SHARD [all keys]
+            MULTI; EVAL redis.call('INVALIDATE','TAG','t') 1 a; EXEC     | ONLY_SHARD [all keys]
             EVAL redis.call('FLUSHALL') 1 a                              | ONLY_SHARD [all keys]
             EVAL redis.call('GET','a') 0                                 | ONE_SHARD [(scripts without KEYS), a]
             RENAME lock:17 chan:{lock:17}                                | ONE_SLOT ['chan:{lock:'*, lock:*]; HASH_TAG ['chan:{lock:'*]
@@ -156,10 +156,12 @@ class CombinationsTest {
 
     @Test
     void anInvalidationThatHasNotRunCountsBecauseSeveralShardsWouldRefuseTheWriteBeforeIt() {
-        String script = "redis.call('DEL', KEYS[1]) if ARGV[1] then redis.call('INVALIDATE', 'TAG', ARGV[1]) end";
+        String script = "redis.call('DEL', KEYS[1]) if ARGV[1] then redis.call('INVALIDATE', 'ALL') end";
+        node.run("EVAL", script.replace("'ALL'", "'TAG', ARGV[1]"), "1", "a");
+        assertThat(seen(node)).isEmpty();
         node.run("EVAL", script, "1", "a");
         assertThat(seen(node)).containsExactly("ONLY_SHARD [all keys]");
-        assertThat(list(node).getFirst().origin()).startsWith("INVALIDATE TAG in EVAL from addr=");
+        assertThat(list(node).getFirst().origin()).startsWith("INVALIDATE ALL in EVAL from addr=");
     }
 
     @Test
