@@ -23,22 +23,32 @@ public final class CommandsPage {
     private void write(CommandTable<?> table) {
         Map<String, List<CommandSpec>> groups = new TreeMap<>();
         for (CommandSpec spec : table.all()) {
-            groups.computeIfAbsent(spec.group(), _ -> new ArrayList<>()).add(spec);
+            groups.computeIfAbsent(spec.group(), _ -> new ArrayList<>())
+                    .addAll(spec.hasSubcommands() ? spec.subcommands() : List.of(spec));
         }
         out.append("# Commands\n\n")
-                .append("Generated from the command specs; do not edit. Flags, categories and key positions are ")
-                .append("what `COMMAND INFO` answers. Versions are Redis's, unless they name Torc.\n");
+                .append("<!-- Generated from the command specs; do not edit. -->\n\n")
+                .append("Commands work as in Redis, apart from the [differences](differences.md). Those that Torc ")
+                .append("adds or extends have a\nfull entry here, and `COMMAND DOCS` describes all of them. ")
+                .append("Versions are Redis's, unless they name Torc.\n");
         groups.forEach((group, specs) -> {
-            specs.sort(Comparator.comparing(CommandSpec::name));
+            specs.removeIf(spec -> spec.name().equals("help"));
+            specs.sort(Comparator.comparing(CommandsPage::title));
             out.append("\n## ").append(titleOf(group)).append("\n\n");
             out.append("| command | what it does | since | complexity |\n|---|---|---|---|\n");
             for (CommandSpec spec : specs) {
                 row(spec);
             }
-            for (CommandSpec spec : specs) {
-                section(spec);
-            }
+            specs.stream().filter(CommandsPage::hasEntry).forEach(this::section);
         });
+    }
+
+    private static boolean hasEntry(CommandSpec spec) {
+        return spec.docs().isExtension() || hasExtension(spec.docs().arguments());
+    }
+
+    private static boolean hasExtension(List<CommandArgument> arguments) {
+        return arguments.stream().anyMatch(argument -> argument.isExtension() || hasExtension(argument.arguments()));
     }
 
     private static String titleOf(String group) {
@@ -48,7 +58,7 @@ public final class CommandsPage {
     private void row(CommandSpec spec) {
         CommandDocs docs = spec.docs();
         String name = title(spec);
-        out.append("| [").append(name).append("](#").append(anchor(name)).append(") | ");
+        out.append("| ").append(hasEntry(spec) ? "[" + name + "](#" + anchor(name) + ")" : name).append(" | ");
         out.append(cell(docs.summary()))
                 .append(" | ")
                 .append(docs.isExtension() ? "Torc " : "")
@@ -61,11 +71,7 @@ public final class CommandsPage {
     private void section(CommandSpec spec) {
         CommandDocs docs = spec.docs();
         out.append("\n### ").append(title(spec)).append("\n\n");
-        if (!spec.hasSubcommands()) {
-            out.append("```\n")
-                    .append(title(spec) + CommandUsage.arguments(spec))
-                    .append("\n```\n\n");
-        }
+        out.append("```\n").append(title(spec) + CommandUsage.arguments(spec)).append("\n```\n\n");
         out.append(docs.summary()).append(docs.summary().endsWith(".") ? "" : ".");
         if (docs.deprecatedSince() != null) {
             out.append(" Deprecated since ").append(docs.deprecatedSince());
@@ -82,12 +88,6 @@ public final class CommandsPage {
                     .append(": ")
                     .append(change.text())
                     .append('\n');
-        }
-        List<CommandSpec> subcommands = spec.subcommands().stream()
-                .sorted(Comparator.comparing(CommandSpec::name))
-                .toList();
-        for (CommandSpec subcommand : subcommands) {
-            section(subcommand);
         }
     }
 
