@@ -17,6 +17,7 @@ nav:
       - Get started:
           - Tutorial: tutorial.md
           - Installation: install.md
+          - Choosing a deployment: choosing.md
           - Migrating from Redis: migration.md
       - Keep it fresh:
           - The shield: shield.md
@@ -27,6 +28,7 @@ nav:
       - Connect:
           - Cluster clients: cluster-clients.md
           - The proxy: proxy.md
+          - Pools of servers: pools.md
           - Placement rules: placement.md
           - Transactions across shards: transactions.md
           - memcached: memcached.md
@@ -41,6 +43,7 @@ nav:
   - Operations:
       - Deploy:
           - torc up: operations.md
+          - Caches, sessions and queues: sharing.md
           - Growing beyond one shard: growing.md
           - Separate services: separate-services.md
           - Kubernetes: kubernetes.md
@@ -79,6 +82,11 @@ nav:
           - Limits: limits.md
           - Benchmarks: benchmarks.md
           - Reliability: reliability/REPORT.md
+      - Internals:
+          - Internal bounds: internals/bounds.md
+          - The shield: internals/shield.md
+          - The proxy: internals/proxy.md
+          - Compression: internals/compression.md
       - Formats:
           - format/versions.md
           - format/backup.md

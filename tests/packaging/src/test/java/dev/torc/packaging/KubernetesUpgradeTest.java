@@ -136,7 +136,7 @@ class KubernetesUpgradeTest {
         assertThatThrownBy(() -> release.upgrade(NEXT)).hasMessageContaining("only allowed for updateStrategy");
 
         String patch = "{\"spec\": {\"updateStrategy\": {\"type\": \"OnDelete\", \"rollingUpdate\": null}}}";
-        assertThat(Commands.ROOT.resolve("docs/kubernetes.md")).content().contains(patch);
+        assertThat(Commands.ROOT.resolve("docs/upgrading.md")).content().contains(patch);
         cluster.patch(release.setPath("managers"), patch);
         cluster.patch(release.setPath("nodes"), patch);
         release.upgrade(NEXT);

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The intended differences, from the table in {@code docs/differences.md}: rows {@code | `request` | `Redis's reply` |
+ * The intended differences, from the table in {@code allowed-replies.md}: rows {@code | `request` | `Redis's reply` |
  * `Torc's reply` | why |}, each of the three a pattern in which {@code *} stands for anything. Replies are matched as
  * the harness prints them, without quotes. A row lets just this pair of replies to such a request pass.
  */
@@ -40,9 +40,10 @@ final class Differences {
     }
 
     static Differences documented() {
-        Path file = Servers.ROOT.resolve("docs/differences.md");
+        Path replies = Servers.ROOT.resolve("tests/acceptance/src/test/resources/allowed-replies.md");
+        Path refusals = Servers.ROOT.resolve("docs/differences.md");
         try {
-            return parse(Files.readString(file));
+            return parse(Files.readString(replies) + Files.readString(refusals));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
