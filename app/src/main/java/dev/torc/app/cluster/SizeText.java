@@ -55,6 +55,10 @@ final class SizeText {
                         isUsable(node) && (topology.shardOf(node.id()) != null || report.state(node) != NodeState.DOWN))
                 .count();
         add(parts, size.members() - usable, "more node", "to start");
+        topology.nodes().stream()
+                .filter(node -> size.members() > usable && topology.drained().contains(node.id()))
+                .findFirst()
+                .ifPresent(node -> parts.add("or use a drained one: torc cluster drain --undo " + node.address()));
         topology.shards().stream()
                 .flatMap(shard -> topology.members(shard).stream())
                 .filter(node -> report.state(node) == NodeState.DOWN)

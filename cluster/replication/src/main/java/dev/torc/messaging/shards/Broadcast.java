@@ -29,8 +29,6 @@ final class Broadcast extends Rounds {
 
     private static final byte[] PING = Login.command(List.of("PING"));
 
-    static final long NOT_RUN = -1;
-
     private final ShardLinks links;
     private final long ranHereUnder;
     private final int db;
@@ -45,7 +43,7 @@ final class Broadcast extends Rounds {
 
     /**
      * @param loop the number of the event loop that the command comes from
-     * @param ranHereUnder the version of the topology under which this shard has run it, or {@link #NOT_RUN}
+     * @param ranHereUnder the version of the topology under which this shard has run it, or {@link AllShards#NOT_RUN}
      */
     Broadcast(ServerState server, ShardLinks links, int loop, int db, byte[] command, long ranHereUnder) {
         super(server, links, WAIT_MS, PAUSE_MS);

@@ -55,14 +55,14 @@ public final class ShardCommands implements AllShards, AutoCloseable {
         byte[] command = RespClient.encode(words);
         int loop = client.connection().loopNumber();
         Result result = Wait.<Result>ask(client, ByteBuffer.wrap(command), wait -> {
-            var _ = start(loop, db, command, Broadcast.NOT_RUN).thenAccept(wait::answer);
+            var _ = start(loop, db, command, NOT_RUN).thenAccept(wait::answer);
         });
         return result == null ? new Pending() : result;
     }
 
     @Override
     public void run(int db, List<byte[]> words) {
-        var _ = runAndLog(db, words, Broadcast.NOT_RUN);
+        var _ = runAndLog(db, words, NOT_RUN);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.caching.ScriptInvalidations;
 import dev.torc.commands.feature.cluster.KeyspaceReads;
 import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.feature.cluster.LocalReads;
@@ -129,12 +130,28 @@ final class SlotCheck implements AdmissionCheck {
     private Verdict inScript(Verdict now, ClusterView view, long hash) {
         // A migration that froze the slot after the script began waits for the script's end.
         Verdict verdict = now instanceof Verdict.Wait ? locate(Objects.requireNonNull(admittedIn), hash) : now;
+        if (verdict instanceof Verdict.Wait && needsNoFrozenSlot(view)) {
+            return Verdict.RUN;
+        }
         if (!(verdict instanceof Verdict.Run)) {
             return Verdict.refuse("ERR Script attempted to access a non local key in a cluster node");
         }
         return scriptCrossesSlots || sharesSlot(view, hash)
                 ? Verdict.RUN
                 : Verdict.refuse("ERR Script attempted to access keys that do not hash to the same slot");
+    }
+
+    /**
+     * Whether a script's write without keys may run while slots are frozen. An invalidation of tags is repeated for
+     * those slots, and a pinned database has only one.
+     */
+    private boolean needsNoFrozenSlot(ClusterView view) {
+        CommandSpec spec = call.spec();
+        int home = call.keyspace().homes().ofWhole(call.db());
+        return ScriptInvalidations.covers(spec)
+                || (spec.has(Trait.IN_DATABASE) || spec.name().equals("flushdb"))
+                        && home != Homes.NO_SLOT
+                        && !view.isFrozen(home);
     }
 
     /**

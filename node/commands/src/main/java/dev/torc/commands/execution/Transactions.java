@@ -9,6 +9,8 @@ import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.client.Transaction;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
@@ -160,10 +162,9 @@ public final class Transactions {
             call.reply().error(Errors.WATCH_INSIDE_MULTI);
             return;
         }
-        if (!WatchGate.of(server).admits(client)) {
+        if (!(WatchGate.of(server).enter(client) instanceof WatchedKeys watched)) {
             return;
         }
-        WatchedKeys watched = WatchedKeys.open(server, client);
         for (int i = 1; i < call.count(); i++) {
             Key key = call.key(i);
             if (!watched.add(call.partition(key), call.db(), key.hash(), call.bytes(i), call.nowMs())) {
@@ -328,7 +329,7 @@ public final class Transactions {
             if (client.isKilled() || !hasBegun && isReserved(transaction, watched)) {
                 return false;
             }
-            if (watched != null && watched.isChanged(nowMs)) {
+            if (watched != null && (watched.isChanged(nowMs) || hasLeft(watched))) {
                 if (log.hasReadLeases()) {
                     log.sawAll(); // the failure reveals a write
                 }
@@ -354,6 +355,14 @@ public final class Transactions {
             locks.unlock();
             execution.ready().deliver();
         }
+    }
+
+    /** Whether a watched key has moved to another shard, where it can change unnoticed. */
+    private boolean hasLeft(WatchedKeys watched) {
+        return server.cluster() instanceof Cluster cluster
+                && cluster.view() instanceof ClusterView view
+                && view.shards().size() > 1
+                && watched.keys().stream().anyMatch(key -> !view.has(key.homeSlot(server.keyspace())));
     }
 
     /** Returns true after postponing or refusing a transaction whose keys a cross-shard one reserves. */

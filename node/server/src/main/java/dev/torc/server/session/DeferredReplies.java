@@ -3,6 +3,7 @@ package dev.torc.server.session;
 import dev.torc.protocol.reply.Deferral;
 import dev.torc.server.session.HeldReplies.Need;
 import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +16,14 @@ final class DeferredReplies {
 
     private static final byte[] CONFIRMED = {Deferral.CONFIRMED};
     private static final byte[] UNCERTAIN = {Deferral.UNCERTAIN};
+    private static final byte[] AWAITS_SHARDS = {Deferral.AWAITS_SHARDS};
 
     private final class Verdict extends HeldReplies.Turn {
         private int replies;
         private byte @Nullable [] bytes;
+
+        /** Null unless the only reply is that of a script which has passed an invalidation on. */
+        private @Nullable CompletableFuture<Boolean> shards;
 
         @Override
         Session session() {
@@ -27,7 +32,7 @@ final class DeferredReplies {
 
         @Override
         void release() {
-            decide(CONFIRMED);
+            decide(shards == null ? CONFIRMED : AWAITS_SHARDS);
         }
 
         @Override
@@ -42,6 +47,11 @@ final class DeferredReplies {
                 for (int i = 0; i < first.replies; i++) {
                     session.output.write(decided, 0, 1);
                 }
+                if (first.shards instanceof CompletableFuture<Boolean> confirmed
+                        && decided[0] == Deferral.AWAITS_SHARDS) {
+                    awaitingShards.add(confirmed);
+                    var _ = confirmed.thenRunAsync(DeferredReplies.this::tellOfShards, session::onLoop);
+                }
             }
             session.wakeIfOpen();
         }
@@ -49,6 +59,7 @@ final class DeferredReplies {
 
     private final Session session;
     private final ArrayDeque<Verdict> verdicts = new ArrayDeque<>();
+    private final ArrayDeque<CompletableFuture<Boolean>> awaitingShards = new ArrayDeque<>();
     private @Nullable Verdict spare;
 
     private @Nullable Need need;
@@ -69,6 +80,12 @@ final class DeferredReplies {
      * @param elsewhere see {@link TurnNeeds#take}
      */
     void commandEnded(long mark, long elsewhere) {
+        CompletableFuture<Boolean> shards = session.context.scriptInvalidations.take();
+        if (shards != null) {
+            turnEnded(); // the script gets a verdict of its own
+            need = need == null ? Need.COMMIT : need;
+            isFlagDue = true;
+        }
         TurnNeeds needs = session.context.needs;
         if (needs.take(session, elsewhere) instanceof Need own) {
             need = need == null ? own : need.and(own);
@@ -79,14 +96,22 @@ final class DeferredReplies {
             isFlagDue = false;
             flagged++;
         }
+        if (shards != null) {
+            awaitVerdict(shards);
+        }
     }
 
     void turnEnded() {
+        awaitVerdict(null);
+    }
+
+    private void awaitVerdict(@Nullable CompletableFuture<Boolean> shards) {
         if (flagged > 0 && need instanceof Need all) {
             Verdict verdict = spare == null ? new Verdict() : spare;
             spare = null;
             verdict.replies = flagged;
             verdict.bytes = null;
+            verdict.shards = shards;
             verdicts.add(verdict);
             session.context.held.add(verdict, all, position);
             flagged = 0;
@@ -97,7 +122,15 @@ final class DeferredReplies {
         }
     }
 
+    private void tellOfShards() {
+        while (!session.broken && awaitingShards.peek() instanceof CompletableFuture<Boolean> first && first.isDone()) {
+            byte verdict = awaitingShards.remove().join() ? Deferral.SHARDS_CONFIRMED : Deferral.SHARDS_UNCERTAIN;
+            session.output.write(new byte[] {verdict}, 0, 1);
+        }
+        session.wakeIfOpen();
+    }
+
     boolean hasRoom() {
-        return verdicts.size() < TURNS_MAX;
+        return verdicts.size() + awaitingShards.size() < TURNS_MAX;
     }
 }

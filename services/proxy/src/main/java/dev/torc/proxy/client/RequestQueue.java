@@ -728,6 +728,11 @@ final class RequestQueue {
             toRepeat--;
             underWay++;
             request.state = State.UNDER_WAY;
+            if ((request.isExec || request.keepsOwn)
+                    && placement.isCluster()
+                    && !client.transaction().regroup(request, size == 1)) {
+                continue;
+            }
             String problem = loop.dispatcher().sendAgain(client, request);
             if (problem != null) {
                 loop.suspectTopology();

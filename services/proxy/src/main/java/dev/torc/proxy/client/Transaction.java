@@ -38,6 +38,8 @@ final class Transaction {
      */
     private static final Set<String> HARMLESS = Set.of("ping", "echo", "info", "role", "unwatch");
 
+    private static final int ENCODED_EXEC_BYTES = "*1\r\n$4\r\nEXEC\r\n".length();
+
     private static final String FOR_WHICH_SHARD =
             "REGION FRESH or WAIT would ask only one shard (expected: outside of MULTI, or beside commands on keys)";
 
@@ -325,6 +327,40 @@ final class Transaction {
         watch = null;
         clear();
         started.start();
+        return true;
+    }
+
+    /**
+     * Routes a WATCH or EXEC again before it is repeated, because a placement rule may have given its keys another
+     * group. Single commands follow the node's redirect instead.
+     *
+     * @param isAlone whether the client has no other unanswered request
+     * @return false if the keys have been separated, and a transaction across shards has taken the request over
+     */
+    boolean regroup(ClientRequest request, boolean isAlone) {
+        Placement now = loop.placement();
+        Set<Integer> groups = loop.transactionReader().groupsOf(client, request);
+        if (groups.isEmpty() || groups.equals(Set.of(request.group))) {
+            return true;
+        }
+        int first = groups.iterator().next();
+        if (groups.size() == 1 && first >= 0 && now.shard(first) instanceof Shard shard) {
+            if (request.isExec) {
+                request.redirect = shard.primary(); // the old group still tells which later requests it must precede
+            } else {
+                request.group = first;
+            }
+        } else if (request.isExec && isAlone && now.shards().size() > 1) {
+            Encoder queued = new Encoder(loop.memory().pool());
+            queued.appendCopy(request.address(), request.length() - ENCODED_EXEC_BYTES);
+            if (queued.isComplete()) {
+                client.waitForAll();
+                Runnable afterReply = client.tracking().isOn() ? client.tracking()::allChanged : () -> {};
+                loop.later(0, new CrossShardTransaction(client, request, queued, null, afterReply)::start);
+                return false;
+            }
+            queued.clear();
+        }
         return true;
     }
 

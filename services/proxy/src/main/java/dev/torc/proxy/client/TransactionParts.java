@@ -18,6 +18,7 @@ import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -36,6 +37,29 @@ final class TransactionParts {
         private final RequestParser parser = new RequestParser(requests);
         private final CommandWords words = new CommandWords(requests);
         private final KeyGroups keys = new KeyGroups();
+
+        /** Returns the groups that the keys of a kept request have now, with {@link KeyGroups#SEVERAL}. */
+        Set<Integer> groupsOf(Client client, ClientRequest request) {
+            Set<Integer> groups = new HashSet<>();
+            long end = request.address() + request.length();
+            var _ = forEach(client.loop(), request.address(), end, spec -> groups.add(keys.of(spec, words, client)));
+            groups.remove(ClientRequest.ANY_GROUP);
+            return groups;
+        }
+
+        /** Points {@link #words} at each command in turn. Returns an error, or null. */
+        private @Nullable String forEach(ClientLoop loop, long start, long end, Consumer<CommandSpec> action) {
+            PartialRequest partial = new PartialRequest();
+            for (long at = start; at < end; at += requests.consumed()) {
+                var _ = parser.parse(at, (int) (end - at), partial, RequestLimits.DEFAULT, 1);
+                if (requests.commands() == 0) {
+                    return "ERR not executed: " + requests.error();
+                }
+                words.turnTo(0, at);
+                action.accept(Objects.requireNonNull(loop.proxy().commands().resolve(words)));
+            }
+            return null;
+        }
     }
 
     /** One shard's commands, and their progress. */
@@ -128,17 +152,10 @@ final class TransactionParts {
     }
 
     private void forEachCommand(Consumer<CommandSpec> action) {
-        PartialRequest partial = new PartialRequest();
         long end = queued.address() + queued.length();
-        long at = queued.address() + Resp.lengthOf(queued.address(), end);
-        for (; at < end; at += reader.requests.consumed()) {
-            var _ = reader.parser.parse(at, (int) (end - at), partial, RequestLimits.DEFAULT, 1);
-            if (reader.requests.commands() == 0) {
-                problem = "ERR not executed: " + reader.requests.error();
-                return;
-            }
-            reader.words.turnTo(0, at);
-            action.accept(Objects.requireNonNull(loop.proxy().commands().resolve(reader.words)));
+        long first = queued.address() + Resp.lengthOf(queued.address(), end);
+        if (reader.forEach(loop, first, end, action) instanceof String error) {
+            problem = error;
         }
     }
 

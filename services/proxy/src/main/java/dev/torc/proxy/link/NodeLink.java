@@ -73,6 +73,7 @@ public final class NodeLink implements ConnectionHandler {
     private final ReplyEnds scanner;
     private final Bytes input;
     private final DeferredRequests deferred;
+    private final DeferredRequests awaitingShards;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private State state = State.OPENING;
     private @Nullable Connection connection;
@@ -118,6 +119,7 @@ public final class NodeLink implements ConnectionHandler {
         this.log = new RequestLog(memory.pool());
         this.input = new Bytes(memory.pool());
         this.deferred = new DeferredRequests(memory.pool());
+        this.awaitingShards = new DeferredRequests(memory.pool());
         this.aliveNs = nowNs;
     }
 
@@ -492,8 +494,12 @@ public final class NodeLink implements ConnectionHandler {
     /** Looks at the byte with which a reply may begin. Removes a flag, and returns true if the byte is a verdict. */
     private boolean takeDeferral(long address) throws MalformedReplyException {
         int type = Memory.getByte(address);
-        if (type == Deferral.CONFIRMED || type == Deferral.UNCERTAIN) {
-            takeVerdict(type == Deferral.CONFIRMED);
+        if (type == Deferral.CONFIRMED || type == Deferral.UNCERTAIN || type == Deferral.AWAITS_SHARDS) {
+            takeVerdict(type);
+            return true;
+        }
+        if (type == Deferral.SHARDS_CONFIRMED || type == Deferral.SHARDS_UNCERTAIN) {
+            takeVerdictOfShards(type == Deferral.SHARDS_CONFIRMED);
             return true;
         }
         if ((type & Deferral.FLAG) != 0 && first != null) {
@@ -503,18 +509,39 @@ public final class NodeLink implements ConnectionHandler {
         return false;
     }
 
-    private void takeVerdict(boolean isConfirmed) throws MalformedReplyException {
+    private void takeVerdict(int verdict) throws MalformedReplyException {
         Request waiting = deferred.first();
         Request request = waiting == null ? first : waiting; // a request with several commands may lack replies
         if (request == null || request.verdictsDue == 0) {
             throw new MalformedReplyException("a verdict without a deferred reply");
         }
-        request.isUnconfirmed |= !isConfirmed;
+        request.isUnconfirmed |= verdict == Deferral.UNCERTAIN;
         if (--request.verdictsDue == 0 && waiting != null) {
             int length = request.deferredLength;
-            complete(deferred.removeFirst(), deferred.firstReply(), length);
+            deferred.removeFirst();
+            if (verdict != Deferral.AWAITS_SHARDS) {
+                complete(request, deferred.firstReply(), length);
+            } else if (!awaitingShards.add(request, deferred.firstReply(), length, table.nowNs())) {
+                request.failed(Fate.UNKNOWN, NO_REPLY_MEMORY);
+                close(NO_REPLY_MEMORY);
+                return;
+            }
             deferred.dropReply(length);
         }
+    }
+
+    private void takeVerdictOfShards(boolean isConfirmed) throws MalformedReplyException {
+        if (awaitingShards.first() == null) {
+            throw new MalformedReplyException("a verdict without a deferred reply");
+        }
+        Request request = awaitingShards.removeFirst();
+        int length = request.deferredLength;
+        if (isConfirmed) {
+            complete(request, awaitingShards.firstReply(), length);
+        } else {
+            request.failed(Fate.UNKNOWN, "the script has run, but a shard has not confirmed its INVALIDATE in time");
+        }
+        awaitingShards.dropReply(length);
     }
 
     private void deliverOne(long address, int length) throws MalformedReplyException {
@@ -642,7 +669,7 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Closes the connection if the node has been silent for too long. */
     void check(long nowNs, LinkSettings settings) {
-        if (deferred.size() > 0 && nowNs - aliveNs > VERDICT_PING_NS) {
+        if (deferred.size() + awaitingShards.size() > 0 && nowNs - aliveNs > VERDICT_PING_NS) {
             probe();
         }
         boolean opening = state == State.OPENING;
@@ -693,7 +720,8 @@ public final class NodeLink implements ConnectionHandler {
         first = null;
         last = null;
         unsent = null;
-        stats.lost(unanswered + deferred.size());
+        stats.lost(unanswered + deferred.size() + awaitingShards.size());
+        awaitingShards.failAll(node + ": " + problem);
         deferred.failAll(node + ": " + problem);
         while (request != null) {
             Request following = request.next;

@@ -224,6 +224,10 @@ public final class SessionCluster implements AutoCloseable {
                 .toList();
     }
 
+    Machine newest() {
+        return machines.getLast();
+    }
+
     Machine replica() {
         return machine(false);
     }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -73,7 +74,7 @@ class TwoShardsTest {
 
     @Test
     @Order(1)
-    void oneShardServesEverythingAndScansSurviveItsGrowth() throws IOException {
+    void oneShardServesEverythingAndScansSurviveItsGrowth() throws Exception {
         assertThat(eval("redis.call('set', KEYS[1], 1, 'TAGS', 1, 't') return redis.call('dbsize')"))
                 .isEqualTo(":1\r\n");
         assertThat(eval("redis.call('invalidate', 'tag', 't') return redis.call('exists', KEYS[1])"))
@@ -90,7 +91,18 @@ class TwoShardsTest {
         }
         cluster.failOver();
         scans.forEach(Scan::step);
-        cluster.addShard(0);
+        FutureTask<Boolean> growth = new FutureTask<>(() -> {
+            cluster.addShard(0);
+            return true;
+        });
+        Thread.ofVirtual().start(growth);
+        for (int round = 0; !growth.isDone(); round++) {
+            application.expect("SET", "entry" + round, "stale", "TAGS", "1", "t");
+            assertThat(eval("redis.call('incr', KEYS[1]) return redis.call('invalidate', 'tag', 't')"))
+                    .isEqualTo("+OK\r\n");
+            assertThat(say(application, "EXISTS entry" + round)).isEqualTo(":0");
+        }
+        assertThat(growth.get()).isTrue();
         for (Scan scan : scans) {
             while (!scan.cursor.equals("0")) {
                 scan.step();
@@ -191,6 +203,33 @@ class TwoShardsTest {
             assertThat(say(application, "EXISTS " + String.join(" ", keys) + "; GET k"))
                     .isEqualTo(":0 $5 fresh");
         }
+    }
+
+    @Test
+    void aScriptThatWaitsForASilentShardDelaysNoOtherClient() throws IOException {
+        RespConnection node = connect(cluster.primary().network().port(), SessionCluster.ADMIN_PASSWORD);
+        String key = Stream.iterate("k", name -> name + "k")
+                .filter(name -> node.call("EXISTS", name).wire().equals(":0\r\n"))
+                .findFirst()
+                .orElseThrow();
+        List<RespConnection> bystanders = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            bystanders.add(connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD));
+        }
+        cluster.newest().network().pause();
+        try {
+            application.send(
+                    "EVAL \"redis.call('incr', KEYS[1]) redis.call('invalidate', 'tag', 't')\" 1 " + key + "\r\n");
+            SessionCluster.await().until(() -> node.call("EXISTS", key).text().equals("1"));
+            bystanders.forEach(bystander -> bystander.expect("INCR", key));
+            assertThat(application.hasInput()).isFalse();
+            assertThat(application.read().text())
+                    .startsWith("UNCERTAIN the command may")
+                    .contains("INVALIDATE");
+        } finally {
+            cluster.newest().network().resume();
+        }
+        assertThat(say(application, "GET " + key)).isEqualTo("$1 5");
     }
 
     @Test

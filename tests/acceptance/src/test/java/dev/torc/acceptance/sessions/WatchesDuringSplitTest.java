@@ -27,7 +27,7 @@ class WatchesDuringSplitTest {
     private static final int THINKING_MS = 5;
 
     @Test
-    void noJobIsLostWhileShardsAreAdded(@TempDir Path home)
+    void noJobIsLostWhileShardsAreAddedAndRulesChange(@TempDir Path home)
             throws IOException, InterruptedException, ExecutionException {
         AtomicBoolean isOver = new AtomicBoolean();
         try (SessionCluster cluster = new SessionCluster(home);
@@ -41,6 +41,11 @@ class WatchesDuringSplitTest {
                 }
                 cluster.addShard(0);
                 cluster.addShard(0);
+                try (RespConnection administrator = connect(cluster.port(0))) {
+                    for (String change : List.of("ADD", "REMOVE", "ADD", "REMOVE")) {
+                        administrator.expect("TORC", "PLACEMENT", change, "0", "PREFIX", "job:");
+                    }
+                }
             } finally {
                 isOver.set(true);
             }
@@ -77,6 +82,11 @@ class WatchesDuringSplitTest {
                 assertThat(replies.getLast().wire())
                         .as("%s, after %d ms", job, (System.nanoTime() - startNs) / 1_000_000)
                         .isEqualTo("*2\r\n+OK\r\n:1\r\n");
+                for (String other : List.of(job, job + ":result")) {
+                    replies = client.callAll(
+                            List.of(List.of("MULTI"), List.of("GET", job), List.of("EXISTS", other), List.of("EXEC")));
+                    assertThat(replies.getLast().wire()).as(job).startsWith("*2\r\n$1\r\nx\r\n");
+                }
             }
         }
         return jobs;

@@ -13,6 +13,9 @@ public interface AllShards {
     /** Begins the error of a shard that would give the same error again. The client's error follows. */
     String FAILED = "FAILED ";
 
+    /** Lower than any version of the topology: this shard has yet to run the command. */
+    long NOT_RUN = -1;
+
     /** The outcome of a command that all shards run. */
     sealed interface Result {}
 

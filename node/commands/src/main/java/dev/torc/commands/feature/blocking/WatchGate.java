@@ -5,6 +5,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.state.StateKey;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets clients get from WATCH to EXEC before slots leave this node. Thread-safe.
@@ -35,11 +36,15 @@ public final class WatchGate {
         return server.states().get(KEY);
     }
 
-    /** Returns false after postponing a client's first WATCH. */
-    public boolean admits(Client client) {
-        return !isClosed
-                || WatchedKeys.of(client) != null
-                || waiting.await(client, this::isOpen, CLOSED_MS, server::nanoTime);
+    /** Returns a client's watched keys for it to add to, or null after postponing its first WATCH. */
+    public @Nullable WatchedKeys enter(Client client) {
+        boolean isFirst = WatchedKeys.of(client) == null;
+        WatchedKeys watched = WatchedKeys.open(server, client); // first, so that close() sees it or this sees close()
+        if (isFirst && isClosed && !waiting.await(client, this::isOpen, CLOSED_MS, server::nanoTime)) {
+            WatchedKeys.forget(client);
+            return null;
+        }
+        return watched;
     }
 
     private boolean isOpen() {
@@ -48,9 +53,7 @@ public final class WatchGate {
 
     /** Whether a client has just begun to watch keys, and its EXEC could still succeed. Any thread. */
     public boolean awaits(Client client) {
-        return WatchedKeys.of(client) instanceof WatchedKeys watched
-                && !watched.isChanged()
-                && server.nanoTime() - watched.openedNs() < GRACE_NS;
+        return WatchedKeys.areOpenSince(client, server.nanoTime() - GRACE_NS);
     }
 
     /** Postpones new watches until {@link #reopen}. Returns false if it must be called again after a pause. */

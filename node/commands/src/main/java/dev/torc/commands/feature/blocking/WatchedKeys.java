@@ -66,6 +66,9 @@ public final class WatchedKeys implements ClientState {
 
     private static final StateKey<Client, WatchedKeys> KEY = new StateKey<>();
 
+    /** Like {@link #KEY}, but also set while a transaction has {@linkplain #take taken} the keys. */
+    private static final StateKey<Client, WatchedKeys> LATEST = new StateKey<>();
+
     private static final StateKey<ServerState, LongAdder> DISTINCT = new StateKey<>(server -> new LongAdder());
 
     /** So many bytes of a client's keys take nothing from the {@link KeyNameBudget}, whose lock all loops share. */
@@ -76,6 +79,7 @@ public final class WatchedKeys implements ClientState {
     private final List<Watch> watches = new ArrayList<>();
     private final long openedNs;
     private volatile boolean changed;
+    private volatile boolean isOpen;
     private volatile long bytes;
 
     private WatchedKeys(ServerState server, Client client) {
@@ -87,8 +91,12 @@ public final class WatchedKeys implements ClientState {
         this.openedNs = server.nanoTime();
     }
 
-    long openedNs() {
-        return openedNs;
+    /** Whether a client has begun to watch keys after a time, and its EXEC could still succeed. Any thread. */
+    static boolean areOpenSince(Client client, long sinceNs) {
+        return client.states().find(LATEST) instanceof WatchedKeys watched
+                && watched.isOpen
+                && !watched.changed
+                && watched.openedNs - sinceNs > 0;
     }
 
     /** Returns the keys that a client watches, or null. */
@@ -102,6 +110,8 @@ public final class WatchedKeys implements ClientState {
         if (known == null) {
             known = new WatchedKeys(server, client);
             client.states().set(KEY, known);
+            client.states().set(LATEST, known);
+            known.isOpen = true;
         }
         return known;
     }
@@ -204,6 +214,7 @@ public final class WatchedKeys implements ClientState {
 
     /** Ends the watch on all keys. Locks as it goes. */
     public void forget() {
+        isOpen = false;
         for (Watch watch : watches) {
             Partition partition = watch.key.partition;
             partition.lock();

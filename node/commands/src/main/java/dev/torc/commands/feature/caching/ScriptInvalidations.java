@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.state.StateKey;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,7 @@ public final class ScriptInvalidations {
     private final Call call;
     private final ServerState server;
 
-    /** The tags that are not sent yet, and the topology under which the first of them was invalidated here. */
+    /** The tags that are not sent yet, and the oldest topology under which they were invalidated here. */
     private final List<byte[]> tags = new ArrayList<>();
 
     private long epoch;
@@ -48,8 +49,10 @@ public final class ScriptInvalidations {
     static void passOn(Call call) {
         if (call.inScript()
                 && call.server().cluster() instanceof Cluster cluster
-                && cluster.view().shards().size() > 1) {
-            of(call).add(cluster.view().epoch());
+                && cluster.view() instanceof ClusterView view
+                && view.shards().size() > 1) {
+            // The copy of frozen slots may be complete, so the command must run again once they have their new owner.
+            of(call).add(view.hasFrozen() ? AllShards.NOT_RUN : view.epoch());
         }
     }
 
@@ -59,7 +62,7 @@ public final class ScriptInvalidations {
             return;
         }
         for (int i = FIRST_TAG; i < call.count(); i++) {
-            epoch = tags.isEmpty() ? currentEpoch : epoch;
+            epoch = tags.isEmpty() ? currentEpoch : Math.min(epoch, currentEpoch);
             tags.add(call.bytes(i));
             if (tags.size() == TAGS_PER_COMMAND) {
                 sendTags();

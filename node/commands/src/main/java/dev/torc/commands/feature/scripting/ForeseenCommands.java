@@ -3,6 +3,7 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.feature.caching.ScriptInvalidations;
 import dev.torc.script.syntax.Expression;
 import dev.torc.script.syntax.FunctionBody;
 import dev.torc.script.syntax.Operator;
@@ -220,7 +221,7 @@ final class ForeseenCommands {
             return KeyUse.constantText(words.get(1)) instanceof String subcommand
                     ? spec.subcommand(subcommand)
                     : spec.subcommands().stream()
-                            .filter(commands::isForAllShards)
+                            .filter(ScriptInvalidations::covers) // the least that it may need
                             .findFirst()
                             .orElse(null);
         }

@@ -58,7 +58,9 @@ public final class CommandsPage {
     private void row(CommandSpec spec) {
         CommandDocs docs = spec.docs();
         String name = title(spec);
-        out.append("| ").append(hasEntry(spec) ? "[" + name + "](#" + anchor(name) + ")" : name).append(" | ");
+        out.append("| ")
+                .append(hasEntry(spec) ? "[" + name + "](#" + anchor(name) + ")" : name)
+                .append(" | ");
         out.append(cell(docs.summary()))
                 .append(" | ")
                 .append(docs.isExtension() ? "Torc " : "")

@@ -36,6 +36,7 @@ class ForeseenCommandsTest {
             local function f() K end W return {f}                       ; ""
             local function f() if x then return end K end W f()         ; ""
             W if x then redis.call('INVALIDATE', 'TAG', 't') end        ; invalidate|tag
+            W redis.call('invalidate', ARGV[1], ARGV[2])                ; invalidate|family
             W pcall(function() redis.call('invalidate', 'all') end)     ; invalidate|all
             """)
     void findsWhatMustBePossibleBeforeTheFirstWrite(String source, String commands) {
