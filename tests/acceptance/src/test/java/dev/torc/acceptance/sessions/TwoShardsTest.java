@@ -233,6 +233,22 @@ class TwoShardsTest {
     }
 
     @Test
+    void aTransactionSurvivesAChangeOfRulesBeforeItsExec() throws IOException {
+        List<RespConnection> clients = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            clients.add(connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD));
+            say(clients.get(i), "MULTI; INCR ruled:" + i);
+        }
+        say(administrator(), "TORC PLACEMENT ADD 0 PREFIX ruled:");
+        for (int i = 0; i < clients.size(); i++) {
+            assertThat(say(clients.get(i), "EXEC")).isEqualTo("*1 :1");
+            say(clients.get(i), "MULTI; INCR ruled:" + i + "; INCR ruled:other" + i);
+        }
+        say(administrator(), "TORC PLACEMENT REMOVE 0 PREFIX ruled:");
+        clients.forEach(client -> assertThat(say(client, "EXEC")).isEqualTo("*2 :2 :1"));
+    }
+
+    @Test
     void aScriptInvalidatesManyTags() {
         for (int i = 0; i < 2_500; i += 50) {
             application.expect("SET", "entry" + i, "stale", "TAGS", "1", "tag" + i);

@@ -147,7 +147,8 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
 
     /** Returns a key or prefix as an option of {@code torc cluster placement}, quoted for a shell. */
     public String option() {
-        return (kind == Kind.KEY ? "--key" : "--prefix") + (text.startsWith("-") ? "=" : " ") + quoted();
+        boolean isAmbiguous = text.startsWith("-") || text.startsWith("@"); // an option, or an argument file
+        return (kind == Kind.KEY ? "--key" : "--prefix") + (isAmbiguous ? "=" : " ") + quoted();
     }
 
     private String quoted() {
