@@ -17,7 +17,9 @@ record RiskText(ClusterReport report) {
         }
         if (!report.findings(Kind.UNUSED_MACHINES).isEmpty()) {
             warnings.add(
-                    "Not all machines are in service. If that lasts, read the log of 'torc up' on the missing ones.");
+                    report.topology().drained().isEmpty()
+                            ? "Not all machines are in service. If that lasts, read the log of 'torc up' on the missing ones."
+                            : "Not all machines are in service. 'torc cluster drain --undo NODE' uses a drained node again.");
         }
         List<String> notes = new ArrayList<>();
         if (!report.findings(Kind.FEW_MANAGERS).isEmpty()) {

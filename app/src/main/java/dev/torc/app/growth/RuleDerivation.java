@@ -164,9 +164,11 @@ final class RuleDerivation {
         return new Combination(combination.db(), combination.need(), keys, combination.command(), combination.client());
     }
 
-    /** Covers the digests with a start by prefixes that leave out other names, such as {@code cache:}. */
+    /** Covers the digests with a start by prefixes that leave out the known names, and most future words. */
     private static void addDigests(String start, List<String> spared, List<NamePattern> to) {
-        if (start.length() == NamePattern.DIGEST_BYTES || spared.stream().noneMatch(name -> name.startsWith(start))) {
+        boolean mayBeginWord = start.matches("[a-f]{1,2}|[A-F]");
+        if (start.length() == NamePattern.DIGEST_BYTES
+                || !mayBeginWord && spared.stream().noneMatch(name -> name.startsWith(start))) {
             to.add(NamePattern.prefix(start));
         } else {
             String digits = Character.isUpperCase(start.charAt(0)) ? "0123456789ABCDEF" : "0123456789abcdef";

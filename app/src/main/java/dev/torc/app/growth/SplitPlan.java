@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The placement rules with which a cluster's only shard can be split, and how much memory will then spread. */
 public final class SplitPlan {
@@ -90,10 +92,26 @@ public final class SplitPlan {
                                 + "."));
     }
 
-    private static String explain(Combination cause, String problem) {
+    /** Each name without a prefix has a combination of its own, so the advice covers all that the client has. */
+    private String explain(Combination cause, String problem) {
+        Stream<Combination> alike = added().stream()
+                .flatMap(rule -> rule.causes().stream())
+                .filter(other -> isUnprefixed(cause) && isUnprefixed(other) && other.db() == cause.db())
+                .filter(other -> withoutPort(other.origin()).equals(withoutPort(cause.origin())));
         return cause.origin() + " " + problem
                 + "\nNothing was changed. If that client no longer does this, run: torc cluster combinations --forget "
-                + cause.id();
+                + Stream.concat(Stream.of(cause), alike)
+                        .map(Combination::id)
+                        .distinct()
+                        .collect(Collectors.joining(","));
+    }
+
+    private static boolean isUnprefixed(Combination combination) {
+        return combination.keys().contains(NamePattern.UNPREFIXED);
+    }
+
+    private static String withoutPort(String origin) {
+        return origin.replaceFirst("(addr=\\S+):\\d+", "$1");
     }
 
     public List<String> lines() {

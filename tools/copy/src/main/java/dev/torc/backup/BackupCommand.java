@@ -1,5 +1,6 @@
 package dev.torc.backup;
 
+import dev.torc.nodes.BehindProxy;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.objects.ObjectStore;
@@ -61,7 +62,9 @@ public final class BackupCommand extends TerminalCommand {
     @Override
     protected int work() throws IOException {
         try (ObjectStore place = UsageException.checking("--to ", () -> ObjectStore.open(to))) {
-            Cluster source = server.cluster();
+            Cluster source = server.cluster().with(new BehindProxy(problem -> {
+                throw new IOException(problem);
+            }));
             BackupSeries series = new BackupSeries(place);
             if (every == null) {
                 take(series, source);

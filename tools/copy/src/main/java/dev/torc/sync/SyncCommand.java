@@ -9,6 +9,7 @@ import dev.torc.copy.TargetCompression;
 import dev.torc.copy.TargetMonitor;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
+import dev.torc.nodes.BehindProxy;
 import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.server.admin.AdminServer;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -155,8 +157,14 @@ public final class SyncCommand extends TerminalCommand {
         if (!Files.isDirectory(spool)) {
             throw terminal.wrongOption("--spool " + spool + " (expected: a directory)");
         }
+        AtomicBoolean hasWarned = new AtomicBoolean();
+        BehindProxy nodes = new BehindProxy(problem -> {
+            if (!hasWarned.getAndSet(true)) {
+                tell(problem + ". Until then, all keys are scanned repeatedly, and the lag omits the time of a scan");
+            }
+        });
         Job job = new Job(
-                from.cluster(),
+                from.cluster().with(nodes),
                 to.cluster(),
                 filter,
                 !intoData,

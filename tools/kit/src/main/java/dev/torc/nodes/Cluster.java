@@ -77,6 +77,10 @@ public final class Cluster {
                 isPlain ? new NodeAccess(access.password(), null, access.user()).with(access.peers()) : access);
     }
 
+    public Cluster with(Lookup other) {
+        return new Cluster(address, access, other, spares);
+    }
+
     public ServerAddress address() {
         return address;
     }

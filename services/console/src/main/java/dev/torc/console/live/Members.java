@@ -1,5 +1,6 @@
 package dev.torc.console.live;
 
+import dev.torc.nodes.BehindProxy;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boolean isBehindProxy, String caveat) {
     private static final Pattern REPLICA = Pattern.compile("slave[0-9]+:ip=(.+),port=([0-9]{1,5}),state=.*");
-    private static final Pattern BEHIND = Pattern.compile("shard[0-9]+:primary=(.+):([0-9]{1,5}),replicas=.*");
     private static final int ANSWER_MS = 2_000;
     private static final int LAST_SLOT = 16_383;
 
@@ -134,12 +134,8 @@ record Members(boolean isCluster, List<Shard> shards, List<Member> spares, boole
     /** Returns the nodes that a proxy names: those of a cluster, or the servers of its pools. */
     private static Members behind(NodeAccess access, Node proxy, String info) {
         List<Shard> shards = new ArrayList<>();
-        for (String line : info.lines().toList()) {
-            Matcher parts = BEHIND.matcher(line);
-            if (!parts.matches()) {
-                continue;
-            }
-            Node node = node(access, parts.group(1), Integer.parseInt(parts.group(2)), "", "");
+        for (ServerAddress.Host primary : BehindProxy.primaries(info)) {
+            Node node = node(access, primary.name(), primary.port(), "", "");
             if (shards.isEmpty()) {
                 try (NodeClient client = access.connect(node, ANSWER_MS)) {
                     Members members = ask(access, node, client);

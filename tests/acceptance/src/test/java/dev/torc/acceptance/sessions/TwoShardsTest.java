@@ -3,10 +3,13 @@ package dev.torc.acceptance.sessions;
 import static dev.torc.acceptance.sessions.SessionsTest.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.backup.BackupCommand;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** The first test adds a second shard. No command may then answer for only one of them. */
 @Large
@@ -246,6 +250,28 @@ class TwoShardsTest {
         }
         say(administrator(), "TORC PLACEMENT REMOVE 0 PREFIX ruled:");
         clients.forEach(client -> assertThat(say(client, "EXEC")).isEqualTo("*2 :2 :1"));
+    }
+
+    @Test
+    void aBackupThroughTheProxyReadsEachShard(@TempDir Path backups) throws IOException {
+        IntStream.range(0, 50).forEach(i -> application.expect("SET", "entry" + i, "x"));
+
+        assertThat(backUp(SessionCluster.ADMIN_PASSWORD, backups, 0)).contains("50 keys");
+        assertThat(backUp(SessionCluster.APPLICATION_PASSWORD, backups.resolve("other"), 1))
+                .contains("Use the admin password");
+        administrator().expect("ACL", "LOG", "RESET");
+    }
+
+    private static String backUp(String password, Path to, int exitCode) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        String server = "redis://:" + password + "@" + SessionCluster.HOST + ":" + cluster.port(0);
+        int code = new CommandLine(new BackupCommand())
+                .setOut(writer)
+                .setErr(writer)
+                .execute("--server", server, "--to", to.toString());
+        assertThat(code).as(output.toString()).isEqualTo(exitCode);
+        return output.toString();
     }
 
     @Test
