@@ -224,8 +224,9 @@ public final class SessionCluster implements AutoCloseable {
                 .toList();
     }
 
-    Machine newest() {
-        return machines.getLast();
+    /** Returns the primary that {@link #primary} does not return. */
+    Machine otherPrimary() {
+        return machines.stream().filter(SessionCluster::leads).toList().getLast();
     }
 
     Machine replica() {

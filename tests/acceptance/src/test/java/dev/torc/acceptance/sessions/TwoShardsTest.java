@@ -220,7 +220,7 @@ class TwoShardsTest {
         for (int i = 0; i < 4; i++) {
             bystanders.add(connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD));
         }
-        cluster.newest().network().pause();
+        cluster.otherPrimary().network().pause();
         try {
             application.send(
                     "EVAL \"redis.call('incr', KEYS[1]) redis.call('invalidate', 'tag', 't')\" 1 " + key + "\r\n");
@@ -231,7 +231,7 @@ class TwoShardsTest {
                     .startsWith("UNCERTAIN the command may")
                     .contains("INVALIDATE");
         } finally {
-            cluster.newest().network().resume();
+            cluster.otherPrimary().network().resume();
         }
         assertThat(say(application, "GET " + key)).isEqualTo("$1 5");
     }
