@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +154,12 @@ final class Stage implements AutoCloseable {
 
     /** Returns a replication whose other shards do whatever they are asked. */
     private static Replication withOtherShards(Replication none) {
-        InvocationHandler agreeing = (_, method, _) -> method.getReturnType() == int.class ? 1 : new AllShards.Done();
+        InvocationHandler agreeing = (_, method, _) -> switch (method.getName()) {
+            case "keepCopies" -> 1;
+            case "copiesLeftMs" -> 1L;
+            case "passOn" -> CompletableFuture.completedFuture(new AllShards.Done());
+            default -> new AllShards.Done();
+        };
         AllShards shards = proxy(AllShards.class, agreeing);
         return proxy(
                 Replication.class,
