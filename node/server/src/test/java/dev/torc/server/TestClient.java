@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -53,22 +51,13 @@ public final class TestClient implements AutoCloseable {
         socket.shutdownOutput();
     }
 
-    /** Sends an inline command and returns its reply, or the header of an array. */
+    /** Sends an inline command and returns its reply, or an array's header. Skips the rest of the previous reply. */
     public String ask(String command) throws IOException {
-        if (unreadElements > 0) {
-            throw new IllegalStateException(unreadElements + " elements of the previous reply are unread");
+        while (unreadElements > 0) {
+            reply();
         }
         send(command + "\r\n");
         return reply();
-    }
-
-    /** Sends an inline command and returns its whole reply, with nested arrays flattened. */
-    public List<String> askAll(String command) throws IOException {
-        List<String> parts = new ArrayList<>(List.of(ask(command)));
-        while (unreadElements > 0) {
-            parts.add(reply());
-        }
-        return parts;
     }
 
     /** Returns a field of INFO, or {@code none}. */

@@ -55,7 +55,7 @@ class RewrittenSettingsLoadTest {
 
     /** Gives a setting a random value that it accepts, or its default. Returns false if it accepts none. */
     private static boolean change(Setting<?> setting, Random random) {
-        List<String> values = new ArrayList<>(VALUES);
+        List<String> values = new ArrayList<>(setting.use() == Use.UNSUPPORTED ? List.of(setting.text()) : VALUES);
         values.addAll(List.of(SettingsPage.typeName(setting).split("[, ]+")));
         for (int i = 0; i < 40; i++) {
             try {
@@ -78,7 +78,10 @@ class RewrittenSettingsLoadTest {
         if (!settings.tls.replication.isOn() || included.contains("tls-replication")) {
             reset(settings.tls.cluster);
         }
-        if (!settings.replication.replicaOf.isDefault() || included.contains("replicaof")) {
+        if (!settings.replication.replicaOf.isDefault()
+                || included.contains("replicaof")
+                || settings.cluster.managers.isDefault()
+                || included.contains("cluster-managers")) {
             reset(settings.cluster.enabled);
         }
     }

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 public final class FreePort {
     /**
      * First port to try. It lies below the ports that the system gives to outgoing connections, since one of those
-     * could take the port before the server does.
+     * could take the port before the server does. The JCache compatibility kit has fixed ports just above 10,000.
      */
-    private static final int FIRST = 10_000;
+    private static final int FIRST = 10_100;
 
     private static final int END = 30_000;
 

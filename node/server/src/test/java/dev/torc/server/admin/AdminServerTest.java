@@ -70,11 +70,11 @@ class AdminServerTest {
     void prefixLabelsAreBoundedAndOmitIdentifiers() throws Exception {
         try (TestClient client = server.connect()) {
             for (int i = 0; i < 60; i++) {
-                client.askAll("MGET" + thirtyKeys("app" + (char) ('a' + i / 10) + (char) ('a' + i % 10) + ":page:"));
+                client.ask("MGET" + thirtyKeys("app" + (char) ('a' + i / 10) + (char) ('a' + i % 10) + ":page:"));
             }
             client.ask("SET user:alice:cart x");
             for (int i = 0; i < 10; i++) {
-                client.askAll("MGET user:alice:cart" + thirtyKeys("user:bob:"));
+                client.ask("MGET user:alice:cart" + thirtyKeys("user:bob:"));
             }
         }
 
@@ -97,7 +97,7 @@ class AdminServerTest {
         try (TestClient client = server.connect()) {
             client.ask("MSET" + thirtyKeys("oauth2client:alice:").replaceAll("(\\S+)", "$1 x"));
             client.ask("MSET kalomira:cart x kalomira:user x");
-            client.askAll("MGET" + " kalomira:cart".repeat(1_000));
+            client.ask("MGET" + " kalomira:cart".repeat(1_000));
         }
 
         assertThat(get("/metrics").body().lines().filter(line -> line.startsWith("torc_prefix_keys")))
