@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which servers are ejected from their pools, like twemproxy's {@code auto_eject_hosts}. A failed request makes
- * it probe the servers. An ejected server returns once it has served its time and answers a probe.
+ * it probe the servers. An ejected server returns if it answers a probe after the retry timeout.
  */
 public final class Ejections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Ejections.class);

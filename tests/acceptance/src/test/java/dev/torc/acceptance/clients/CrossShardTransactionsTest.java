@@ -112,7 +112,7 @@ class CrossShardTransactionsTest {
     }
 
     @Test
-    void aTransactionLoadsAScriptOnAllShardsAndCountsReplicas() throws IOException {
+    void aTransactionLoadsAScriptOnAllShardsAndAcceptsWait() throws IOException {
         String digest = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
         List<RespReply> replies = say(
                 proxy.port(),

@@ -2,7 +2,7 @@
  * Redis as the oracle: the same bytes go to an {@link dev.torc.acceptance.differential.Oracle} and to a
  * {@link dev.torc.acceptance.differential.ServerUnderTest}, and the replies must be equal byte for byte, but for what
  * {@link dev.torc.acceptance.differential.ReplyRules} knows to depend on time, random numbers or place, and what
- * {@code docs/differences.md} lists as intended.
+ * {@code allowed-replies.md} lists as intended.
  *
  * <p>Two sources of requests: scripts in the resources ({@link dev.torc.acceptance.differential.ScriptReader} describes
  * their form; they hold requests only, the replies come from Redis), and sequences made by
