@@ -18,6 +18,9 @@ public abstract class CollectionCursor {
 
     static final int SCRATCH_BYTES = 128;
 
+    /** DUMP and copies pack a whole stream into one block. A search halves a block that has more rows than this. */
+    private static final int WALKED_ROWS_MAX = 256;
+
     final Space space;
     final Sizes sizes;
     final NameTree names;
@@ -341,15 +344,22 @@ public abstract class CollectionCursor {
         if (isLarge) {
             byHash().seekKey(from, true);
         }
-        do {
-            long[] hashes = hashesFrom(from);
-            if (left < hashes.length) {
-                Arrays.sort(hashes);
-                return Math.max(hashes[left], from + 1) & HASH_BITS;
-            }
+        long[] hashes = hashesFrom(from);
+        if (left >= hashes.length) {
             left -= hashes.length;
-        } while (isLarge && byHash().nextLeaf());
-        return 0;
+            while (true) {
+                if (!isLarge || !byHash().nextLeaf()) {
+                    return 0;
+                }
+                if (left < byHash().count()) {
+                    break;
+                }
+                left -= byHash().count();
+            }
+            hashes = hashesFrom(from);
+        }
+        Arrays.sort(hashes);
+        return Math.max(hashes[left], from + 1) & HASH_BITS;
     }
 
     /** Returns the hashes in the current leaf, or in a packed collection, that are not below {@code from}. */
@@ -377,10 +387,12 @@ public abstract class CollectionCursor {
     /**
      * Visits the next entries of a scan. The collection may change between two steps. A whole scan visits each entry
      * that exists from its beginning to its end.
+     *
+     * @param next the result of {@link #cursorAfter}
      */
-    public final void scan(long cursor, long wanted, Visitor to) {
+    public final void scan(long cursor, long next, Visitor to) {
         long from = cursor & HASH_BITS;
-        long last = cursorAfter(cursor, wanted) - 1 & HASH_BITS;
+        long last = next - 1 & HASH_BITS;
         if (isLarge) {
             scanTree(from, last, entry -> {
                 if (hidden == 0 || !isHidden(entry)) {
@@ -409,7 +421,9 @@ public abstract class CollectionCursor {
                     continue;
                 }
                 if (of == names) {
-                    tree.visit(NameTree.leaf(at), hash, to);
+                    boolean isShared = i > 0 && names.key(at - Long.BYTES) == hash
+                            || i + 1 < entries && names.key(at + Long.BYTES) == hash;
+                    tree.visit(NameTree.leaf(at), hash, isShared, to);
                 } else {
                     to.visit(at);
                 }
@@ -443,6 +457,10 @@ public abstract class CollectionCursor {
     /** Returns the entry with the name that {@link #code} has encoded, or 0. */
     final long findCoded(int code) {
         long name = coded;
+        if (!isLarge && kind == Kind.STREAM) {
+            int rank = rankInPackedStream(name, code);
+            return rank < count && form.compare(entry(rank), 0, name, code) == 0 ? entry(rank) : 0;
+        }
         if (!isLarge) {
             return BlockSearch.find(
                     form, space.base() + CollectionHead.PACKED, space.base() + space.length(), name, code);
@@ -496,11 +514,77 @@ public abstract class CollectionCursor {
             tree.seek(score, name, length);
             return tree.first() + tree.indexOfSought();
         }
+        if (kind == Kind.STREAM) {
+            return rankInPackedStream(name, length);
+        }
         int rank = 0;
         while (rank < count && form.compare(entry(rank), score, name, length) < 0) {
             rank++;
         }
         return rank;
+    }
+
+    /** A command searches a stream's rows many times, mostly in ascending order, so a walk resumes where it can. */
+    private int rankInPackedStream(long name, int length) {
+        if (count == 0) {
+            return 0;
+        }
+        if (blockCount == 0 || block != space.base() + CollectionHead.PACKED) { // Space.own may have moved it
+            openBlock(0);
+        }
+        if (count > WALKED_ROWS_MAX && !hasOffsets) {
+            noteOffsets();
+        }
+        if (hasOffsets) {
+            return rankByOffsets(name, length);
+        }
+        if (!isRowBefore(seenAt, name, length)) {
+            if (seen > 0 && form.compare(seenAt, 0, name, length) == 0) {
+                return seen;
+            }
+            seen = 0;
+            seenAt = block;
+            if (!isRowBefore(block, name, length)) {
+                return 0;
+            }
+        }
+        int index = seen;
+        long at = seenAt;
+        for (long next = at + form.size(at);
+                index + 1 < count && isRowBefore(next, name, length);
+                next += form.size(next)) {
+            at = next;
+            index++;
+        }
+        seen = index;
+        seenAt = at;
+        return index + 1;
+    }
+
+    private int rankByOffsets(long name, int length) {
+        int low = 0;
+        int high = count;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (isRowBefore(block + offsets[middle], name, length)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** The first byte of a row's name is its kind, which decides most comparisons. */
+    private boolean isRowBefore(long row, long name, int length) {
+        int ownLength = Memory.getUnsignedByte(row);
+        if (ownLength > 0 && length > 0 && Strings.isLength(ownLength)) {
+            int order = Memory.getUnsignedByte(row + 1) - Memory.getUnsignedByte(name);
+            if (order != 0) {
+                return order < 0;
+            }
+        }
+        return form.compare(row, 0, name, length) < 0;
     }
 
     /**

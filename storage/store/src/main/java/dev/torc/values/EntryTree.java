@@ -304,14 +304,21 @@ final class EntryTree extends Tree {
         return BlockSearch.find(form, start(node), start(node) + length(node), name, code);
     }
 
-    /** Visits the entries of a leaf whose names have this hash. */
-    void visit(int leaf, long hash, CollectionCursor.Visitor visitor) {
+    /**
+     * Visits the entries of a leaf whose names have this hash.
+     *
+     * @param isShared whether there may be more than one
+     */
+    void visit(int leaf, long hash, boolean isShared, CollectionCursor.Visitor visitor) {
         long node = address(leaf);
         int entries = Nodes.entries(node);
         long at = node + Nodes.HEADER;
         for (int i = 0; i < entries; i++) {
             if (nameHash(at) == hash) {
                 visitor.visit(at);
+                if (!isShared) {
+                    return;
+                }
             }
             at += size(at);
         }

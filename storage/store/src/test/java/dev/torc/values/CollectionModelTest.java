@@ -82,7 +82,7 @@ class CollectionModelTest {
                     Map<String, String> found = new HashMap<>();
                     each.scan(
                             0,
-                            Integer.MAX_VALUE,
+                            0,
                             entry -> found.put(
                                     name(each, entry), Memory.toLatin1(each.value(entry), each.valueLength(entry))));
                     assertThat(found).as("seed %d, step %d", seed, i).isEqualTo(model);
@@ -104,8 +104,9 @@ class CollectionModelTest {
             Set<String> found = new HashSet<>();
             long cursor = 0;
             do {
-                collection.scan(cursor, 10, entry -> found.add(name(collection, entry)));
-                cursor = collection.cursorAfter(cursor, 10);
+                long next = collection.cursorAfter(cursor, 10);
+                collection.scan(cursor, next, entry -> found.add(name(collection, entry)));
+                cursor = next;
                 for (int i = 0; i < 5 + round % 3 * 20; i++) {
                     Text member = Text.of(word(random, range));
                     String name = Memory.toLatin1(member.address(), member.length());
@@ -170,9 +171,7 @@ class CollectionModelTest {
             replica.check();
         }
         replica.scan(
-                0,
-                Integer.MAX_VALUE,
-                entry -> assertThat(replica.valueLength(entry)).isEqualTo(lengths.remove(name(replica, entry))));
+                0, 0, entry -> assertThat(replica.valueLength(entry)).isEqualTo(lengths.remove(name(replica, entry))));
         assertThat(lengths).isEmpty();
     }
 

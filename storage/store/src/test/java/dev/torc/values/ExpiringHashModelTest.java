@@ -115,7 +115,7 @@ class ExpiringHashModelTest {
             walked.put(name(of, of.entry(i)), field(of, of.entry(i)));
         }
         Map<String, Field> scanned = new HashMap<>();
-        of.scan(0, Integer.MAX_VALUE, entry -> scanned.put(name(of, entry), field(of, entry)));
+        of.scan(0, 0, entry -> scanned.put(name(of, entry), field(of, entry)));
         assertThat(walked).isEqualTo(living);
         assertThat(scanned).isEqualTo(living);
         assertThat(of.count()).isEqualTo(living.size());

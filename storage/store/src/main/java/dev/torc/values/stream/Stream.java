@@ -1,7 +1,6 @@
 package dev.torc.values.stream;
 
 import dev.torc.memory.PageHeap;
-import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class Stream implements AutoCloseable {
-    private static final int WALKED_ROWS_MAX = 256;
-
     private final StreamMeta facts = new StreamMeta();
     private boolean areFactsRead;
     private final FieldNames fieldNames = new FieldNames();
@@ -162,26 +159,9 @@ public final class Stream implements AutoCloseable {
         return rows.isEmpty() ? 0 : rows.count() - first();
     }
 
-    /**
-     * Returns how many rows come before this name. DUMP and copies pack a whole stream into one block, however long it
-     * is. A search in such a block halves it.
-     */
+    /** Returns how many rows come before this name. */
     int rank(RowBytes row) {
-        if (rows.isLarge() || rows.count() <= WALKED_ROWS_MAX) {
-            return rows.rank(0, row.address(), row.length());
-        }
-        int low = 0;
-        int high = rows.count();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            long entry = rows.entry(middle);
-            if (Bytes.compare(rows.name(entry), rows.nameLength(entry), row.address(), row.length()) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return rows.rank(0, row.address(), row.length());
     }
 
     /** Returns the position of the first entry, or {@link #end} if there is none. */

@@ -52,10 +52,11 @@ public final class ElementScan {
         long count = cursor.mustFinish() ? Long.MAX_VALUE : options.count();
         Reply reply = call.reply();
         reply.array(2);
-        reply.bulkInteger(hasPages ? cursor.numberAt(of.cursorAfter(cursor.position(), count)) : 0);
+        long next = hasPages ? of.cursorAfter(cursor.position(), count) : 0;
+        reply.bulkInteger(hasPages ? cursor.numberAt(next) : 0);
         long begin = reply.beginDeferred();
         if (hasPages) {
-            of.scan(cursor.position(), count, this::write);
+            of.scan(cursor.position(), next, this::write);
         } else if (type == Record.SET) {
             SetOrder.forEach(of, this::write);
         } else {

@@ -273,7 +273,7 @@ final class StampRecords {
             int type = stamps.valueToArray(find(stamps, HEAD))[0];
             List<String> old = new ArrayList<>();
             long next = stamps.cursorAfter(cursor, ELEMENTS_AT_ONCE);
-            stamps.scan(cursor, ELEMENTS_AT_ONCE, entry -> {
+            stamps.scan(cursor, next, entry -> {
                 String name = NativeText.latin1(stamps.nameToArray(entry));
                 if (!name.equals(HEAD)
                         && isOld(element(stamps, type, entry, nowMs).current(nowMs), before)) {
