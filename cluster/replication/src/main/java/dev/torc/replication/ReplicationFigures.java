@@ -16,6 +16,7 @@ import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,8 @@ record ReplicationFigures(
 
     /** Returns an epoch as a replication id of 40 digits, like Redis's: its number, followed by its id. */
     static String id(Epoch epoch) {
-        return String.format("%024x%016x", epoch.number(), epoch.id());
+        return "00000000" + HexFormat.of().toHexDigits(epoch.number())
+                + HexFormat.of().toHexDigits(epoch.id());
     }
 
     Counts counts(long unreplicatedReplies) {

@@ -86,11 +86,8 @@ final class HotCopies {
 
     /** Does what {@link ShardCommands#copiesLeftMs} says. */
     long leftMs(byte[] name) {
-        String text = WORD + new String(name, StandardCharsets.ISO_8859_1);
-        return server.keyspace().notes().of(WORD).stream()
-                .filter(note -> note.text().equals(text))
-                .mapToLong(note -> Math.max(0, note.number() + WANTED_MS - server.wallMs()))
-                .sum();
+        long wantedMs = server.keyspace().notes().numberOf(0, WORD + new String(name, StandardCharsets.ISO_8859_1));
+        return wantedMs == 0 ? 0 : Math.max(0, wantedMs + WANTED_MS - server.wallMs());
     }
 
     private static boolean isWanted(Notes.Note note, long nowMs) {
