@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 public record BehindProxy(Hidden ifHidden) implements Cluster.Lookup {
     private static final Pattern PRIMARY = Pattern.compile("(?m)^shard[0-9]+:primary=(.+):([0-9]{1,5}),replicas=");
     private static final int ANSWER_MS = 10_000;
+    private static final int ASKED_MAX = 3;
 
     @FunctionalInterface
     public interface Hidden {
@@ -38,16 +39,21 @@ public record BehindProxy(Hidden ifHidden) implements Cluster.Lookup {
             RespValue info = client.attempt("INFO", "proxy");
             primaries = info.isError() || info.isNull() ? List.of() : primaries(info.text());
         }
-        if (primaries.size() > 1) {
+        return primaries.size() > 1 ? askAny(access, node, primaries) : SlotMap.alone(node);
+    }
+
+    private SlotMap askAny(NodeAccess access, Node proxy, List<ServerAddress.Host> primaries) throws IOException {
+        String problem = "";
+        for (ServerAddress.Host primary : primaries.subList(0, Math.min(primaries.size(), ASKED_MAX))) {
             try {
-                SlotMap map = Cluster.ask(access, NodeAccess.node(primaries.getFirst(), access.tls() != null));
-                return map.isCluster() ? map : SlotMap.alone(node);
+                SlotMap map = Cluster.ask(access, NodeAccess.node(primary, access.tls() != null));
+                return map.isCluster() ? map : SlotMap.alone(proxy);
             } catch (IOException e) {
-                ifHidden.accept(node.address() + " is a proxy for several shards, and its node " + primaries.getFirst()
-                        + " cannot be used (" + e.getMessage() + "). Use the admin password, from a machine that"
-                        + " reaches the nodes");
+                problem = primary + " cannot be used (" + e.getMessage() + ")";
             }
         }
-        return SlotMap.alone(node);
+        ifHidden.accept(proxy.address() + " is a proxy for several shards, and its node " + problem
+                + ". Use the admin password, from a machine that reaches the nodes");
+        return SlotMap.alone(proxy);
     }
 }
