@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -67,7 +66,9 @@ final class PlacementCommands extends CommandGroup {
                     Integer.toString(group.db()),
                     Integer.toString(group.slot()),
                     topology.shard(group.slot()).id(),
-                    quoted(group.names().prefixes()),
+                    ((group.names().identifiers() ? "(identifiers) " : "")
+                                    + quoted(group.names().prefixes()))
+                            .strip(),
                     quoted(group.names().keys()));
         }
         return table.lines();
@@ -111,7 +112,8 @@ final class PlacementCommands extends CommandGroup {
                             .put("slot", group.slot())
                             .put("shard", report.topology().shard(group.slot()).id())
                             .put("prefixes", decoded(group.names().prefixes()))
-                            .put("keys", decoded(group.names().keys())))
+                            .put("keys", decoded(group.names().keys()))
+                            .put("identifiers", group.names().identifiers()))
                     .toList();
         }
     }
@@ -145,22 +147,21 @@ final class PlacementCommands extends CommandGroup {
         @Option(names = "--key", paramLabel = "KEY", description = "the key with exactly this name")
         private List<String> keys = new ArrayList<>();
 
+        @Option(names = "--identifiers", description = "keys that begin with a number, a UUID or a digest")
+        private boolean identifiers;
+
         List<NamePattern> patterns() {
-            return Stream.concat(
-                            prefixes.stream().map(NamePattern::unescape).map(NamePattern::prefix),
-                            keys.stream().map(NamePattern::unescape).map(NamePattern::key))
-                    .toList();
+            List<NamePattern> patterns = new ArrayList<>(identifiers ? List.of(NamePattern.IDENTIFIERS) : List.of());
+            prefixes.forEach(prefix -> patterns.add(NamePattern.prefix(NamePattern.unescape(prefix))));
+            keys.forEach(key -> patterns.add(NamePattern.key(NamePattern.unescape(key))));
+            return patterns;
         }
 
         int send(String action, ClusterObserver observer, ClusterReport report) throws IOException {
-            if (prefixes.isEmpty() && keys.isEmpty()) {
-                throw new UsageException("no keys are named (expected: --prefix or --key)");
+            if (patterns().isEmpty()) {
+                throw new UsageException("no keys are named (expected: --prefix, --key or --identifiers)");
             }
-            List<Object> words = new ArrayList<>(List.of("TORC", "PLACEMENT", action, database));
-            patterns()
-                    .forEach(each ->
-                            words.addAll(List.of(each.kind().name(), each.text().getBytes(ISO_8859_1))));
-            return ask(words, observer, report);
+            return ask(KeyUsage.placement(action, database, patterns()), observer, report);
         }
     }
 

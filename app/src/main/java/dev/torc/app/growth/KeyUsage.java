@@ -95,16 +95,18 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
     public void apply(SplitPlan plan) throws IOException {
         try (NodeClient client = access.connect(primary, ANSWER_MS)) {
             for (Rule rule : plan.added()) {
-                List<Object> words = new ArrayList<>(List.of("TORC", "PLACEMENT", "ADD", rule.db()));
-                for (NamePattern key : rule.keys()) {
-                    words.add(key.kind().name());
-                    words.add(key.text().getBytes(ISO_8859_1));
-                }
-                client.ask(words.toArray());
+                client.ask(placement("ADD", rule.db(), rule.keys()).toArray());
             }
         } catch (RefusedException e) {
             throw e.error().startsWith("OLDNODE node ") ? new OldNodeException(e.error(), e) : e;
         }
+    }
+
+    /** Returns the words of TORC PLACEMENT ADD or REMOVE. */
+    public static List<Object> placement(String action, int db, List<NamePattern> keys) {
+        List<Object> words = new ArrayList<>(List.of("TORC", "PLACEMENT", action, db));
+        NamePattern.toNames(keys).words().forEach(word -> words.add(word.getBytes(ISO_8859_1)));
+        return words;
     }
 
     /** Skips nodes that cannot be asked, because the rest of the status reports them. */
@@ -168,6 +170,9 @@ public record KeyUsage(NodeAccess access, Node primary, List<Node> others) {
         List<Rule> rules = client.call("TORC", "PLACEMENT", "LIST").items(item -> {
             List<NamePattern> keys = field(item, "prefixes").items(text -> NamePattern.prefix(latin1(text)));
             keys.addAll(field(item, "keys").items(text -> NamePattern.key(latin1(text))));
+            if (field(item, "identifiers").integer() != 0) {
+                keys.add(NamePattern.IDENTIFIERS);
+            }
             return Rule.existing((int) field(item, "db").integer(), keys);
         });
         long pinned =

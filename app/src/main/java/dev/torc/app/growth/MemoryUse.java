@@ -5,7 +5,6 @@ import dev.torc.commands.feature.combinations.NamePattern.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * Estimates the memory of key patterns.
@@ -39,10 +38,6 @@ record MemoryUse(List<Row> rows, Map<Name, Long> keyBytes) {
 
     long cacheBytes(int db, List<NamePattern> keys) {
         return sum(db, keys, Row::cacheBytes);
-    }
-
-    Stream<String> starts(int db) {
-        return rows.stream().filter(row -> row.db == db).map(Row::start);
     }
 
     private long sum(int db, List<NamePattern> keys, ToLongFunction<Row> figure) {

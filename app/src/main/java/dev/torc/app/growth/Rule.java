@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import dev.torc.commands.feature.combinations.Combination;
 import dev.torc.commands.feature.combinations.NamePattern;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,15 +40,9 @@ record Rule(int db, List<NamePattern> keys, List<Combination> causes) {
                 Stream.concat(causes.stream(), other.causes.stream()).toList());
     }
 
-    /** Returns a short list of keys for people. The many prefixes that stand for identifiers count as one item. */
+    /** Returns a short list of keys for people. */
     static String describe(List<NamePattern> keys) {
-        List<NamePattern> shown = new ArrayList<>(keys);
-        if (shown.containsAll(RuleDerivation.DIGITS)) {
-            shown.removeIf(
-                    key -> key.kind() == NamePattern.Kind.PREFIX && key.text().matches("[0-9a-fA-F]{1,8}"));
-            shown.add(NamePattern.IDENTIFIERS);
-        }
-        return shown.stream().limit(SHOWN_KEYS).map(NamePattern::toString).collect(joining(", "))
-                + (shown.size() > SHOWN_KEYS ? " and " + (shown.size() - SHOWN_KEYS) + " more" : "");
+        return keys.stream().limit(SHOWN_KEYS).map(NamePattern::toString).collect(joining(", "))
+                + (keys.size() > SHOWN_KEYS ? " and " + (keys.size() - SHOWN_KEYS) + " more" : "");
     }
 }

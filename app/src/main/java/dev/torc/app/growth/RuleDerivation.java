@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +21,6 @@ import java.util.stream.Stream;
  * </ol>
  */
 final class RuleDerivation {
-    static final List<NamePattern> DIGITS =
-            IntStream.range(0, 10).mapToObj(i -> NamePattern.prefix("" + i)).toList();
-
     /** The shares of all memory that widening may keep from spreading, as cache entries and in total. */
     private static final double WIDENED_CACHE_SHARE = 0.03;
 
@@ -144,35 +140,15 @@ final class RuleDerivation {
         return rules.stream().anyMatch(rule -> rule.overlaps(ofTagged) && !rule.covers(concrete));
     }
 
-    /** Replaces {@link NamePattern#IDENTIFIERS} and {@link NamePattern#UNPREFIXED} by prefixes. */
-    private Combination concrete(Combination combination) {
-        List<NamePattern> keys = new ArrayList<>(combination.keys());
-        if (keys.contains(NamePattern.UNPREFIXED)) {
-            keys = List.of(NamePattern.ALL);
-        } else if (keys.remove(NamePattern.IDENTIFIERS)) {
-            List<String> spared = Stream.concat(
-                            memory.starts(combination.db()),
-                            combinations.stream()
-                                    .filter(each -> each.db() == combination.db())
-                                    .flatMap(each -> each.keys().stream().map(NamePattern::text)))
-                    .toList();
-            keys.addAll(DIGITS);
-            for (char letter : "abcdefABCDEF".toCharArray()) {
-                addDigests(Character.toString(letter), spared, keys);
-            }
-        }
-        return new Combination(combination.db(), combination.need(), keys, combination.command(), combination.client());
-    }
-
-    /** Covers the digests with a start by prefixes that leave out the known names, and most future words. */
-    private static void addDigests(String start, List<String> spared, List<NamePattern> to) {
-        boolean mayBeginWord = start.matches("[a-f]{1,2}|[A-F]");
-        if (start.length() == NamePattern.DIGEST_BYTES
-                || !mayBeginWord && spared.stream().noneMatch(name -> name.startsWith(start))) {
-            to.add(NamePattern.prefix(start));
-        } else {
-            String digits = Character.isUpperCase(start.charAt(0)) ? "0123456789ABCDEF" : "0123456789abcdef";
-            digits.chars().forEach(digit -> addDigests(start + (char) digit, spared, to));
-        }
+    /** Names without a prefix need a rule for all keys. */
+    private static Combination concrete(Combination combination) {
+        return combination.keys().contains(NamePattern.UNPREFIXED)
+                ? new Combination(
+                        combination.db(),
+                        combination.need(),
+                        List.of(NamePattern.ALL),
+                        combination.command(),
+                        combination.client())
+                : combination;
     }
 }

@@ -128,7 +128,7 @@ class RuleDerivationTest {
         use(Need.ONE_SHARD, "9f3a07c1.reply", "9f3a07c1.other");
         assertThat(rules()).containsExactly("names that begin with an identifier", "bull:*");
         List<NamePattern> keys = plan().added().getFirst().keys();
-        assertThat(List.of("email:1", "Django:1", "article:1", "db:1", "data:1"))
+        assertThat(List.of("email:1", "Django:1", "article:1", "db:1", "data:1", "feed:1"))
                 .noneMatch(name -> keys.stream().anyMatch(key -> key.includes(NamePattern.key(name))));
         Random random = new Random(1);
         assertThat(Stream.generate(() -> new UUID(random.nextLong(), 0) + ".reply")

@@ -3,7 +3,9 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.Identifiers;
 import dev.torc.store.hashing.PlacementRules;
 import dev.torc.store.hashing.PlacementRules.Group;
 import dev.torc.store.hashing.PlacementRules.Names;
@@ -85,6 +87,48 @@ class HomesTest {
                                 matching.isEmpty()
                                         ? Slots.ofLatin1(key)
                                         : matching.getFirst().slot());
+            }
+        }
+    }
+
+    @Test
+    void theRuleForIdentifiersSparesWordsAndMergesWithWhatItOverlaps() {
+        Names identifiers = new Names(List.of(), List.of(), true);
+        PlacementRules rules = PlacementRules.NONE
+                .with(0, prefixes("feed:"))
+                .with(0, new Names(List.of("face"), List.of()))
+                .with(0, new Names(List.of(), List.of("7")))
+                .with(0, new Names(List.of(), List.of("beef")))
+                .with(0, identifiers);
+        assertThat(PlacementRules.parse(rules.toString())).isEqualTo(rules);
+        assertThat(rules.groups()).hasSize(3);
+        Group group = rules.groups().get(1);
+        assertThat(group.names()).isEqualTo(new Names(List.of("face"), List.of("7"), true));
+
+        Homes homes = homes(rules);
+        assertThat(List.of("1", "9f3a07c1.reply", "deadbeef", "DEADBEEF-1", "lock:{42}"))
+                .allMatch(key -> homes.ofLatin1(0, key) == group.slot());
+        assertThat(List.of("deadbee", "Deadbeef", "added:1", "cafe:menu", ""))
+                .allMatch(key -> homes.ofLatin1(0, key) == Slots.ofLatin1(key));
+        assertThat(homes.keepsTogether(0, new Names(List.of("12:"), List.of("abcdef01"), true)))
+                .isTrue();
+        assertThat(homes.keepsTogether(0, prefixes("abc"))).isFalse();
+        assertThat(homes(rules.without(group, identifiers)).ofLatin1(0, "1")).isEqualTo(Slots.ofLatin1("1"));
+    }
+
+    @Test
+    void identifiersAreTheSameInTextAndInMemory() {
+        Random random = new Random(1);
+        for (int i = 0; i < 20_000; i++) {
+            String letters =
+                    List.of("af09", "AF09", "afAF0", "af0`g/:", "AF0@G").get(i % 5);
+            String name = random.ints(random.nextInt(10), 0, letters.length())
+                    .mapToObj(at -> letters.substring(at, at + 1))
+                    .collect(Collectors.joining());
+            try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
+                assertThat(Identifiers.begin(copy.address(), name.length()))
+                        .as(name)
+                        .isEqualTo(Identifiers.begin(name));
             }
         }
     }

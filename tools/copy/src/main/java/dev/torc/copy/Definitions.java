@@ -158,7 +158,8 @@ public final class Definitions {
                         (int) field(group, "slot").integer(),
                         new Names(
                                 field(group, "prefixes").items(Definitions::name),
-                                field(group, "keys").items(Definitions::name))));
+                                field(group, "keys").items(Definitions::name),
+                                field(group, "identifiers").integer() != 0)));
     }
 
     private static RespValue field(RespValue map, String name) throws IOException {
@@ -174,8 +175,7 @@ public final class Definitions {
 
     private static List<String> words(Group group) {
         List<String> words = new ArrayList<>(List.of(Integer.toString(group.db())));
-        group.names().prefixes().forEach(prefix -> words.addAll(List.of("PREFIX", prefix)));
-        group.names().keys().forEach(key -> words.addAll(List.of("KEY", key)));
+        words.addAll(group.names().words());
         return words;
     }
 

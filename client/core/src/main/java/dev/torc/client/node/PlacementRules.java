@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +20,15 @@ final class PlacementRules {
     static final String FIELD = "placement";
     static final PlacementRules NONE = new PlacementRules("", 0);
 
+    private static final Pattern IDENTIFIER = Pattern.compile("[0-9]|[0-9a-f]{8}|[0-9A-F]{8}");
+
     private final Map<String, Integer> keys = new HashMap<>();
 
     /** No prefix begins with another one. */
     private final NavigableMap<String, Integer> prefixes = new TreeMap<>();
+
+    /** The slot of the names that begin with an identifier, if they have a rule. */
+    private final @Nullable Integer ofIdentifiers;
 
     /** While the rules change: the next ones, which apply to a key once its slot other than the pivot is switched. */
     private final @Nullable PlacementRules next;
@@ -41,13 +47,20 @@ final class PlacementRules {
             }
         }
         Map<String, Integer> sorted = new TreeMap<>();
+        Integer identifiers = null;
         for (String group : parts[0].split(";", -1)) {
             String[] fields = group.split(",", -1);
             for (int i = 2; i < fields.length && Integer.parseInt(fields[0]) == database; i++) {
                 String name = URLDecoder.decode(fields[i].substring(1), ISO_8859_1);
-                (fields[i].startsWith("p") ? sorted : keys).put(name, Integer.parseInt(fields[1]));
+                int slot = Integer.parseInt(fields[1]);
+                switch (fields[i].charAt(0)) {
+                    case 'i' -> identifiers = slot;
+                    case 'p' -> sorted.put(name, slot);
+                    default -> keys.put(name, slot);
+                }
             }
         }
+        ofIdentifiers = identifiers;
         sorted.forEach((prefix, slot) -> {
             if (ofPrefix(prefix) == null) {
                 prefixes.put(prefix, slot);
@@ -63,7 +76,7 @@ final class PlacementRules {
 
     /** Returns the slot of the rule that matches a key's name, or else its hash tag, or else the key's hash slot. */
     private int ownSlot(byte[] key) {
-        if (keys.isEmpty() && prefixes.isEmpty()) {
+        if (keys.isEmpty() && prefixes.isEmpty() && ofIdentifiers == null) {
             return SlotHash.getSlot(key);
         }
         String name = new String(key, ISO_8859_1);
@@ -77,6 +90,9 @@ final class PlacementRules {
     }
 
     private @Nullable Integer match(String name) {
+        if (ofIdentifiers != null && IDENTIFIER.matcher(name).lookingAt()) {
+            return ofIdentifiers;
+        }
         Integer slot = keys.get(name);
         return slot != null ? slot : ofPrefix(name);
     }

@@ -31,42 +31,67 @@ public record PlacementRules(List<Group> groups) {
     public static final int TEXT_MAX = 32 << 10;
     private static final int DATABASES_MAX = 1 << 15;
 
-    /** Key prefixes and exact key names, sorted and without duplicates. The empty prefix is the whole database. */
-    public record Names(List<String> prefixes, List<String> keys) {
+    private static final String IDENTIFIERS_FIELD = "i";
+
+    /**
+     * Key prefixes and exact key names, sorted and without duplicates. The empty prefix is the whole database.
+     *
+     * @param identifiers whether all names that begin with an {@linkplain Identifiers identifier} are included
+     */
+    public record Names(List<String> prefixes, List<String> keys, boolean identifiers) {
         public Names {
             prefixes = prefixes.stream().sorted().distinct().toList();
             keys = keys.stream().sorted().distinct().toList();
         }
 
+        public Names(List<String> prefixes, List<String> keys) {
+            this(prefixes, keys, false);
+        }
+
         public boolean isEmpty() {
-            return prefixes.isEmpty() && keys.isEmpty();
+            return prefixes.isEmpty() && keys.isEmpty() && !identifiers;
+        }
+
+        /** Returns the arguments of TORC PLACEMENT ADD or REMOVE that follow the database. */
+        public List<String> words() {
+            List<String> words = new ArrayList<>(identifiers ? List.of("IDENTIFIERS") : List.of());
+            prefixes.forEach(prefix -> words.addAll(List.of("PREFIX", prefix)));
+            keys.forEach(key -> words.addAll(List.of("KEY", key)));
+            return words;
         }
 
         Stream<String> all() {
             return Stream.concat(prefixes.stream(), keys.stream());
         }
 
-        boolean hasPrefixOf(String name) {
-            return prefixes.stream().anyMatch(name::startsWith);
+        /** Whether all names that begin with a text are included. */
+        private boolean hasPrefixOf(String name) {
+            return prefixes.stream().anyMatch(name::startsWith) || identifiers && Identifiers.begin(name);
         }
 
         boolean covers(Names other) {
             return other.prefixes.stream().allMatch(this::hasPrefixOf)
-                    && other.keys.stream().allMatch(key -> hasPrefixOf(key) || keys.contains(key));
+                    && other.keys.stream().allMatch(key -> hasPrefixOf(key) || keys.contains(key))
+                    && (!other.identifiers || identifiers || prefixes.contains(""));
         }
 
         private boolean overlaps(Names other) {
+            return reaches(other) || other.reaches(this) || keys.stream().anyMatch(other.keys::contains);
+        }
+
+        private boolean reaches(Names other) {
             return other.all().anyMatch(this::hasPrefixOf)
-                    || all().anyMatch(other::hasPrefixOf)
-                    || keys.stream().anyMatch(other.keys::contains);
+                    || identifiers
+                            && (other.identifiers || other.prefixes.stream().anyMatch(Identifiers::mayBegin));
         }
 
         private Names with(Names more) {
-            return new Names(concat(prefixes, more.prefixes), concat(keys, more.keys));
+            return new Names(concat(prefixes, more.prefixes), concat(keys, more.keys), identifiers || more.identifiers);
         }
 
         private Names without(Names others) {
-            return new Names(minus(prefixes, others.prefixes), minus(keys, others.keys));
+            return new Names(
+                    minus(prefixes, others.prefixes), minus(keys, others.keys), identifiers && !others.identifiers);
         }
 
         private static List<String> concat(List<String> first, List<String> second) {
@@ -90,6 +115,9 @@ public record PlacementRules(List<Group> groups) {
         @Override
         public String toString() {
             StringJoiner text = new StringJoiner(",").add(db + "," + slot);
+            if (names.identifiers) {
+                text.add(IDENTIFIERS_FIELD);
+            }
             names.prefixes.forEach(prefix -> text.add("p" + URLEncoder.encode(prefix, ISO_8859_1)));
             names.keys.forEach(key -> text.add("k" + URLEncoder.encode(key, ISO_8859_1)));
             return text.toString();
@@ -97,10 +125,10 @@ public record PlacementRules(List<Group> groups) {
 
         private static Group parse(String text) {
             List<String> fields = List.of(text.split(",", -1));
-            if (fields.size() < 3 || !fields.stream().skip(2).allMatch(name -> name.matches("[pk].*"))) {
+            if (fields.size() < 3 || !fields.stream().skip(2).allMatch(name -> name.matches("i|[pk].*"))) {
                 throw new IllegalArgumentException("malformed placement rule '" + text + "'");
             }
-            Names names = new Names(decode(fields, "p"), decode(fields, "k"));
+            Names names = new Names(decode(fields, "p"), decode(fields, "k"), fields.contains(IDENTIFIERS_FIELD));
             return new Group(Integer.parseInt(fields.get(0)), Integer.parseInt(fields.get(1)), names);
         }
 
@@ -188,7 +216,7 @@ public record PlacementRules(List<Group> groups) {
         boolean keeps(int db, String name, boolean isPrefix);
     }
 
-    /** Returns the rules with only some of their prefixes and keys. */
+    /** Returns the rules with only some of their prefixes and keys. The class of identifiers reveals no name. */
     PlacementRules only(Filter filter) {
         List<Group> kept = new ArrayList<>();
         for (Group group : groups) {
@@ -198,7 +226,8 @@ public record PlacementRules(List<Group> groups) {
                             .toList(),
                     group.names.keys.stream()
                             .filter(name -> filter.keeps(group.db, name, false))
-                            .toList());
+                            .toList(),
+                    group.names.identifiers);
             if (!names.isEmpty()) {
                 kept.add(new Group(group.db, group.slot, names));
             }

@@ -21,6 +21,7 @@ final class RuleTable {
     private record Entry(byte[] name, boolean isPrefix, int slot) {}
 
     private final Entry[] entries;
+    private final int slotOfIdentifiers;
 
     RuleTable(List<Group> groups) {
         TreeMap<String, Entry> sorted = new TreeMap<>();
@@ -38,6 +39,11 @@ final class RuleTable {
             }
         }
         entries = Arrays.copyOf(kept, count);
+        slotOfIdentifiers = groups.stream()
+                .filter(group -> group.names().identifiers())
+                .mapToInt(Group::slot)
+                .findAny()
+                .orElse(NO_RULE);
     }
 
     private static Entry entry(String name, boolean isPrefix, Group group) {
@@ -78,7 +84,7 @@ final class RuleTable {
                 high = middle - 1;
             }
         }
-        return NO_RULE;
+        return slotOfIdentifiers != NO_RULE && Identifiers.begin(name, length) ? slotOfIdentifiers : NO_RULE;
     }
 
     /** Returns 0 if the entry matches the name. */

@@ -27,22 +27,23 @@ final class PlacementCommand {
             list(call.reply(), call.keyspace().homes().rules().groups());
         } else if (call.count() == 3 && call.is(2, "cancel")) {
             await(call, cluster::cancelPlacing);
-        } else if (call.count() >= 6 && call.count() % 2 == 0 && (call.is(2, "add") || call.is(2, "remove"))) {
+        } else if (call.count() >= 5 && (call.is(2, "add") || call.is(2, "remove"))) {
             change(call, cluster, call.is(2, "add"));
         } else {
             throw new CommandException("ERR syntax error (expected: LIST, CANCEL, or ADD or REMOVE with a database and"
-                    + " PREFIX text or KEY name)");
+                    + " PREFIX text, KEY name or IDENTIFIERS)");
         }
     }
 
     private static void list(Reply reply, List<Group> groups) {
         reply.array(groups.size());
         for (Group group : groups) {
-            reply.map(4);
+            reply.map(5);
             reply.field("db", group.db());
             reply.field("slot", group.slot());
             names(reply, "prefixes", group.names().prefixes());
             names(reply, "keys", group.names().keys());
+            reply.field("identifiers", group.names().identifiers() ? 1 : 0);
         }
     }
 
@@ -95,12 +96,19 @@ final class PlacementCommand {
     private static Names names(Call call) {
         List<String> prefixes = new ArrayList<>();
         List<String> keys = new ArrayList<>();
-        for (int i = 4; i < call.count(); i += 2) {
-            if (!call.is(i, "prefix") && !call.is(i, "key")) {
+        boolean identifiers = false;
+        int i = 4;
+        while (i < call.count()) {
+            if (call.is(i, "identifiers")) {
+                identifiers = true;
+                i++;
+            } else if (i + 1 < call.count() && (call.is(i, "prefix") || call.is(i, "key"))) {
+                (call.is(i, "prefix") ? prefixes : keys).add(call.text(i + 1));
+                i += 2;
+            } else {
                 throw new CommandException(Errors.SYNTAX);
             }
-            (call.is(i, "prefix") ? prefixes : keys).add(call.text(i + 1));
         }
-        return new Names(prefixes, keys);
+        return new Names(prefixes, keys, identifiers);
     }
 }

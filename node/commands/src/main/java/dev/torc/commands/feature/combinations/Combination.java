@@ -76,7 +76,7 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
                         db, need.word(), keys.stream().map(NamePattern::encoded).toList()));
     }
 
-    /** Returns the command that adds a rule for these keys. They must be names and prefixes. */
+    /** Returns the command that adds a rule for these keys. */
     public String remedy() {
         return "torc cluster placement add" + (db == 0 ? "" : " --database " + db)
                 + keys.stream().map(key -> " " + key.option()).collect(joining());

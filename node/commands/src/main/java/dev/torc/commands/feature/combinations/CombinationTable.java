@@ -137,13 +137,20 @@ final class CombinationTable {
         return !ofUnprefixed.isEmpty();
     }
 
+    /** How a name begins. */
+    enum Start {
+        IDENTIFIER,
+        UNPREFIXED,
+        OTHER
+    }
+
     /**
      * Keeps the candidates that include a name.
      *
-     * @param isUnprefixed matters only if {@link #hasUnprefixed}
+     * @param start need not be {@link Start#UNPREFIXED} unless {@link #hasUnprefixed}
      * @param scratch any set, which is overwritten
      */
-    void narrow(BitSet candidates, byte[] name, int length, boolean isUnprefixed, BitSet scratch) {
+    void narrow(BitSet candidates, byte[] name, int length, Start start, BitSet scratch) {
         int low = 0;
         for (int high = entries.length - 1; low < high; ) {
             int middle = (low + high + 1) >>> 1;
@@ -157,9 +164,9 @@ final class CombinationTable {
         Entry entry = enclosing(entries[low], name, length);
         scratch.clear();
         scratch.or(entry.text.length == length ? entry.ofName : entry.ofLongerNames);
-        if (NamePattern.beginsWithIdentifier(name, length)) {
+        if (start == Start.IDENTIFIER) {
             scratch.or(ofIdentifiers);
-        } else if (isUnprefixed) {
+        } else if (start == Start.UNPREFIXED) {
             scratch.or(ofUnprefixed);
         }
         candidates.and(scratch);

@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.combinations;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.store.hashing.Identifiers;
+import dev.torc.store.hashing.PlacementRules.Names;
 import dev.torc.store.prefixes.NameParts;
 import dev.torc.store.prefixes.Prefix;
 import dev.torc.store.prefixes.PrefixReader;
@@ -21,7 +23,7 @@ import java.util.regex.Pattern;
 public record NamePattern(Kind kind, String text) implements Comparable<NamePattern> {
     public enum Kind {
         PREFIX,
-        /** Names that begin with a digit or {@link #DIGEST_BYTES} hexadecimal digits of one case. The text is empty. */
+        /** Names that begin with an {@linkplain Identifiers identifier}. The text is empty. */
         IDENTIFIER,
         /**
          * Other names without a prefix, such as random tokens. The text is empty. Their rule covers all keys, but they
@@ -34,7 +36,6 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
     /** A longer name is described by a prefix. */
     public static final int MAX_BYTES = 104;
 
-    public static final int DIGEST_BYTES = 8;
     public static final NamePattern ALL = prefix("");
     public static final NamePattern IDENTIFIERS = new NamePattern(Kind.IDENTIFIER, "");
     public static final NamePattern UNPREFIXED = new NamePattern(Kind.UNPREFIXED, "");
@@ -61,7 +62,7 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
      * @param name may be cut off after {@link #MAX_BYTES} + 1 bytes
      */
     public static NamePattern of(String name) {
-        if (beginsWithIdentifier(bytes(name), name.length())) {
+        if (Identifiers.begin(name)) {
             return IDENTIFIERS;
         }
         String words = VARIANT.matcher(name).replaceFirst("");
@@ -86,22 +87,6 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
         return false;
     }
 
-    static boolean beginsWithIdentifier(byte[] name, int length) {
-        return length > 0 && (isDigit(name[0]) || isDigest(name, length, 'a') || isDigest(name, length, 'A'));
-    }
-
-    private static boolean isDigest(byte[] name, int length, char ten) {
-        int at = 0;
-        while (at < Math.min(length, DIGEST_BYTES) && (isDigit(name[at]) || (name[at] >= ten && name[at] < ten + 6))) {
-            at++;
-        }
-        return at == DIGEST_BYTES;
-    }
-
-    private static boolean isDigit(byte b) {
-        return b >= '0' && b <= '9';
-    }
-
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -110,7 +95,8 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
     public static List<NamePattern> minimal(Collection<NamePattern> patterns) {
         TreeSet<NamePattern> kept = new TreeSet<>();
         for (NamePattern pattern : new TreeSet<>(patterns)) {
-            if (kept.isEmpty() || !kept.last().includes(pattern)) {
+            if (kept.isEmpty()
+                    || !kept.last().includes(pattern) && !kept.first().includes(pattern)) {
                 kept.add(pattern);
             }
         }
@@ -121,13 +107,31 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
     public boolean includes(NamePattern other) {
         return switch (kind) {
             case PREFIX -> other.text.startsWith(text);
-            case IDENTIFIER -> equals(other) || beginsWithIdentifier(bytes(other.text), other.text.length());
+            case IDENTIFIER -> equals(other) || Identifiers.begin(other.text);
             case UNPREFIXED, KEY -> equals(other);
         };
     }
 
     public boolean overlaps(NamePattern other) {
-        return includes(other) || other.includes(this) || kind == Kind.UNPREFIXED || other.kind == Kind.UNPREFIXED;
+        return reaches(other) || other.reaches(this);
+    }
+
+    private boolean reaches(NamePattern other) {
+        return includes(other)
+                || kind == Kind.UNPREFIXED
+                || kind == Kind.IDENTIFIER && other.kind == Kind.PREFIX && Identifiers.mayBegin(other.text);
+    }
+
+    /** Returns the names of a placement rule for some patterns, of which none is {@link #UNPREFIXED}. */
+    public static Names toNames(Collection<NamePattern> patterns) {
+        return new Names(texts(patterns, Kind.PREFIX), texts(patterns, Kind.KEY), patterns.contains(IDENTIFIERS));
+    }
+
+    private static List<String> texts(Collection<NamePattern> patterns, Kind kind) {
+        return patterns.stream()
+                .filter(each -> each.kind == kind)
+                .map(NamePattern::text)
+                .toList();
     }
 
     /** Returns the pattern as one word of a command or reply, such as {@code prefix queue:}. */
@@ -145,8 +149,11 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
                 Kind.valueOf(word.substring(0, space).toUpperCase(Locale.ROOT)), word.substring(space + 1));
     }
 
-    /** Returns a key or prefix as an option of {@code torc cluster placement}, quoted for a shell. */
+    /** Returns the pattern as an option of {@code torc cluster placement}, quoted for a shell. */
     public String option() {
+        if (kind == Kind.IDENTIFIER) {
+            return "--identifiers";
+        }
         boolean isAmbiguous = text.startsWith("-") || text.startsWith("@"); // an option, or an argument file
         return (kind == Kind.KEY ? "--key" : "--prefix") + (isAmbiguous ? "=" : " ") + quoted();
     }

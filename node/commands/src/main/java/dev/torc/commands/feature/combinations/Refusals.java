@@ -38,11 +38,11 @@ public final class Refusals {
         return server.states().get(KEY);
     }
 
-    /** Returns the narrowest pattern for a rule that covers a key and its like. It is a name or a prefix. */
+    /** Returns the narrowest pattern for a rule that covers a key and its like, but not for all keys. */
     public static NamePattern patternOf(long key, int length) {
         String name = Memory.toLatin1(key, Math.min(length, UsedKeys.NAME_BYTES));
         NamePattern pattern = NamePattern.of(name);
-        if (!pattern.text().isEmpty()) {
+        if (!pattern.equals(NamePattern.UNPREFIXED)) {
             return pattern;
         }
         return name.length() > NamePattern.MAX_BYTES

@@ -2,7 +2,9 @@ package dev.torc.commands.feature.combinations;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.combinations.Combination.Need;
+import dev.torc.commands.feature.combinations.CombinationTable.Start;
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.Identifiers;
 import dev.torc.store.prefixes.PrefixReader;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,10 +87,16 @@ final class UsedKeys {
         table.select(candidates, db, need);
         for (int i = 0; i < count && !candidates.isEmpty(); i++) {
             Memory.copy(addresses[i], name, 0, lengths[i]);
-            boolean isUnprefixed = table.hasUnprefixed() && !prefixes.hasPrefix(addresses[i], lengths[i]);
-            table.narrow(candidates, name, lengths[i], isUnprefixed, scratch);
+            table.narrow(candidates, name, lengths[i], startOf(addresses[i], lengths[i], table), scratch);
         }
         return !candidates.isEmpty();
+    }
+
+    private Start startOf(long key, int length, CombinationTable table) {
+        if (Identifiers.begin(key, length)) {
+            return Start.IDENTIFIER;
+        }
+        return table.hasUnprefixed() && !prefixes.hasPrefix(key, length) ? Start.UNPREFIXED : Start.OTHER;
     }
 
     static String describe(Client client) {

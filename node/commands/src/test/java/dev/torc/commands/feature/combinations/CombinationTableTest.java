@@ -35,8 +35,12 @@ class CombinationTableTest {
         BitSet candidates = new BitSet();
         table.select(candidates, 0, Need.ONE_SHARD);
         for (String name : names) {
-            boolean isUnprefixed = NamePattern.of(name).equals(NamePattern.UNPREFIXED);
-            table.narrow(candidates, NamePattern.bytes(name), name.length(), isUnprefixed, new BitSet());
+            CombinationTable.Start start = switch (NamePattern.of(name).kind()) {
+                case IDENTIFIER -> CombinationTable.Start.IDENTIFIER;
+                case UNPREFIXED -> CombinationTable.Start.UNPREFIXED;
+                case PREFIX, KEY -> CombinationTable.Start.OTHER;
+            };
+            table.narrow(candidates, NamePattern.bytes(name), name.length(), start, new BitSet());
         }
         return !candidates.isEmpty();
     }
