@@ -9,7 +9,6 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.caching.ScriptInvalidations;
-import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.combinations.Combination.Need;
 import dev.torc.commands.feature.combinations.CombinationChecks;
 import dev.torc.store.hashing.Slots;
@@ -50,14 +49,24 @@ final class ScriptReach implements AdmissionCheck {
         foreseen = commands;
         view = server.cluster() instanceof Cluster cluster ? cluster.view() : null;
         isInTransaction = call.client().inExec();
-        return view != null && !commands.isEmpty() && !isInTransaction && wouldMissAShard(view)
-                ? "TRYAGAIN the script's INVALIDATE would not reach a shard that has no primary"
-                : null;
+        if (view == null
+                || view.shards().size() == 1
+                || commands.isEmpty()
+                || isInTransaction
+                || commands.stream().noneMatch(ScriptInvalidations::covers)) {
+            return null;
+        }
+        if (wouldMissAShard(view)) {
+            return "TRYAGAIN the script's INVALIDATE would not reach a shard that has no primary";
+        }
+        if (view.isPrimary()) {
+            ScriptInvalidations.of(call).expect();
+        }
+        return null;
     }
 
-    private boolean wouldMissAShard(ClusterView view) {
-        return foreseen.stream().anyMatch(ScriptInvalidations::covers)
-                && view.shards().stream().anyMatch(shard -> shard.primary().failed() && !shard.equals(view.myShard()));
+    private static boolean wouldMissAShard(ClusterView view) {
+        return view.shards().stream().anyMatch(shard -> shard.primary().failed() && !shard.equals(view.myShard()));
     }
 
     @Override
@@ -98,7 +107,7 @@ final class ScriptReach implements AdmissionCheck {
             return "ERR a script runs on one shard, so its " + nameOf(spec)
                     + " would not reach the others. Send that command outside the script";
         }
-        return !ProxyConnections.hidesShards(call.client()) || hasAllSlots(view)
+        return !call.client().hidesShards() || hasAllSlots(view)
                 ? null
                 : "ERR a script runs on one shard, so its " + nameOf(spec)
                         + " would miss the keys of the others. Send that command outside the script"

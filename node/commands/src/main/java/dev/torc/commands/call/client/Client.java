@@ -54,6 +54,7 @@ public final class Client {
     private boolean acceptsDeferredReplies;
     private boolean forOneShard;
     private boolean isLentByProxy;
+    private boolean isSharedByProxy;
     private boolean snapshotOnly;
     private volatile boolean replica;
     private boolean closeAfterReply;
@@ -129,6 +130,15 @@ public final class Client {
 
     public void lentByProxy() {
         isLentByProxy = true;
+    }
+
+    public void sharedByProxy() {
+        isSharedByProxy = true;
+    }
+
+    /** Whether this connection's requests come from clients that take the cluster for one server. */
+    public boolean hidesShards() {
+        return hosted() != null || isSharedByProxy || isLentByProxy;
     }
 
     /** Returns all memory of the client: {@code tot-mem} in CLIENT LIST. {@code maxmemory-clients} limits the sum. */

@@ -81,7 +81,9 @@ final class Moves {
         if (call.server().areApart(call.db(), db)
                 && (homes.pinned().areApart(call.db(), db)
                         || homes.of(db, call.key(key)) != homes.of(call.db(), call.key(key)))) {
-            throw new CommandException(Errors.CROSS_SLOT);
+            throw new CommandException(Errors.CROSS_SLOT.text()
+                    + " (expected: a key that is under no placement rule in either database, and no pinned database)."
+                    + " Use DUMP and RESTORE, or remove the rule with: torc cluster placement remove");
         }
         return db;
     }

@@ -8,6 +8,7 @@ import dev.torc.commands.data.collection.Stores;
 import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
@@ -106,17 +107,25 @@ final class Sort {
                 by = i + 1;
                 sorts = star(by) >= 0;
                 if (sorts && isInCluster()) {
-                    throw new CommandException(KeyErrors.SORT_BY_IN_CLUSTER);
+                    throw needsWholeDatabase(KeyErrors.SORT_BY_IN_CLUSTER);
                 }
             } else if (call.is(i, "get") && left >= 1) {
                 gets.add(i + 1);
                 if (isInCluster()) {
-                    throw new CommandException(KeyErrors.SORT_GET_IN_CLUSTER);
+                    throw needsWholeDatabase(KeyErrors.SORT_GET_IN_CLUSTER);
                 }
             } else {
                 throw new CommandException(Errors.SYNTAX);
             }
         }
+    }
+
+    /** Cluster clients get Redis's error. A proxy's clients are also told the remedy. */
+    private CommandException needsWholeDatabase(ErrorReply error) {
+        return call.client().hidesShards()
+                ? new CommandException(error.text() + " To keep this database on one shard, run: torc cluster placement"
+                        + " add --database " + call.db() + " --prefix ''")
+                : new CommandException(error);
     }
 
     /** Whether patterns may lead to keys of other nodes: in a cluster, unless one shard has the whole database. */

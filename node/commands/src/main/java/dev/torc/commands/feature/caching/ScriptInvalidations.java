@@ -56,6 +56,11 @@ public final class ScriptInvalidations {
         }
     }
 
+    /** Treats the running script as one that invalidates even if it skips that branch, so that a proxy learns of it. */
+    public void expect() {
+        confirmed = confirmed == null ? CompletableFuture.completedFuture(true) : confirmed;
+    }
+
     private void add(long currentEpoch) {
         if (call.is(1, "family")) {
             send("FAMILY", List.of(call.bytes(FIRST_TAG)), currentEpoch);

@@ -29,6 +29,7 @@ public final class ProxyConnections {
     /** Notes that a connection is a proxy's, and returns the reply to its CLIENT CAPA. */
     public static String greet(Call call) {
         Client client = call.client();
+        client.sharedByProxy();
         if (IntStream.range(2, call.count()).noneMatch(i -> call.is(i, FOLLOWS_RULES))) {
             client.states().set(OLD, true);
         }
@@ -40,11 +41,6 @@ public final class ProxyConnections {
     /** Whether a client is a proxy's connection, or a session that a proxy has opened. */
     public static boolean includes(Client client) {
         return client.hosted() != null || client.states().find(PROMISED) != null;
-    }
-
-    /** Whether a connection's requests come from clients that take the cluster for one server. */
-    public static boolean hidesShards(Client client) {
-        return includes(client) || client.isLentByProxy();
     }
 
     /** Whether a connection is from a proxy of 1.2.0, which knows no placement rules. */

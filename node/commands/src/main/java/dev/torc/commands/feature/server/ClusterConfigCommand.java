@@ -5,7 +5,6 @@ import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.users.PermissionCheck;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
@@ -38,7 +37,7 @@ final class ClusterConfigCommand {
             values.forEach(call.reply()::field);
         } else {
             requirePermission(call, "config|set");
-            if (call.is(2, "set") && ProxyConnections.hidesShards(call.client())) {
+            if (call.is(2, "set") && call.client().hidesShards()) {
                 requireValid(call.texts(FIRST_NAME)); // the proxy's client has sent CONFIG SET
             }
             stored.change(call, changes(call));

@@ -2,7 +2,6 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
-import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.commands.feature.server.info.Totals;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Reply;
@@ -62,7 +61,7 @@ final class ConfigCommand {
 
     static void rewrite(Call call) {
         UnsavedSettings unsaved = UnsavedSettings.of(call.server());
-        boolean isHosted = call.server().cluster() != null && ProxyConnections.hidesShards(call.client());
+        boolean isHosted = call.server().cluster() != null && call.client().hidesShards();
         if (isHosted && unsaved.names().isEmpty()) {
             call.reply().ok(); // its own CONFIG SET has stored each value
             return;
