@@ -102,6 +102,9 @@ final class ClientRequest extends Request {
     /** Whether the request stalls its connection until other nodes have confirmed it, as INVALIDATE does. */
     boolean awaitsCluster;
 
+    /** The ID of a script whose reply tells the {@link InvalidatingScripts} what it does. */
+    long script = InvalidatingScripts.NONE;
+
     /** Whether the request is a command of search, which takes one of the {@link SearchTurns}. */
     boolean isSearch;
 

@@ -64,6 +64,10 @@ final class Dispatcher {
     /** By command index, whether a node executes nothing else on the connection until other nodes have confirmed. */
     private final boolean[] awaitsCluster;
 
+    /** By command index, whether it runs a script that may write. */
+    private final boolean[] runsScript;
+
+    private final InvalidatingScripts invalidatingScripts = new InvalidatingScripts();
     private final CommandWords words;
     private final UserCheck rights = new UserCheck();
     private final KeyGroups keys = new KeyGroups();
@@ -82,13 +86,19 @@ final class Dispatcher {
         this.local = new LocalCommands(loop);
         this.routes = Route.of(commands, LocalCommands.NAMES);
         this.awaitsCluster = new boolean[routes.length];
+        this.runsScript = new boolean[routes.length];
         for (CommandSpec spec : commands.all()) {
+            runsScript[spec.index()] = spec.group().equals("scripting") && spec.hasMovableKeys() && !spec.isReadonly();
             awaitsCluster[spec.index()] = awaitsCluster(spec);
             spec.subcommands().forEach(sub -> awaitsCluster[sub.index()] = awaitsCluster(sub));
         }
         this.splitter = new Splitter(loop, this);
         this.scans = new KeyScans(loop);
         this.admin = new AdminCommands(loop, splitter);
+    }
+
+    InvalidatingScripts invalidatingScripts() {
+        return invalidatingScripts;
     }
 
     private static boolean awaitsCluster(CommandSpec spec) {
@@ -409,6 +419,7 @@ final class Dispatcher {
         request.written = hot == null ? null : keys.written(spec, words);
         request.mayWarmUp = loop.placement().hasFormer() && spec.fullName().equals("get");
         loop.warmUp().forget(client, spec, words);
+        boolean holdsLaterCommands = alone || runsScript[spec.index()] && mayInvalidateElsewhere(client, request);
         if (blocking != null) {
             request.blocking = blocking;
             request.repliesBefore = blocking.questions();
@@ -419,10 +430,19 @@ final class Dispatcher {
             encoder.all(words);
             send(client, request, encoder);
         }
-        if (alone) {
+        if (holdsLaterCommands) {
             client.waitForAll();
         }
         return true;
+    }
+
+    private boolean mayInvalidateElsewhere(Client client, ClientRequest request) {
+        if (loop.placement().connected().size() <= 1) {
+            return false;
+        }
+        long script = InvalidatingScripts.idOf(words);
+        request.script = client.tracking().isOn() ? InvalidatingScripts.NONE : script;
+        return invalidatingScripts.mayInvalidate(script);
     }
 
     /** Whether the proxy's own copy of a value may answer a client. If not, the nodes serve it. */

@@ -351,6 +351,10 @@ final class RequestQueue {
             repeatAtPrimary(request, shard.primary(), "ERR not executed: an earlier request could not be retried");
             return;
         }
+        if (toRepeat > 0 && !isError && request.readOnly && hasOvertakenExec(request) && wantsRepeat(request)) {
+            repeat(request, "ERR not executed: an earlier request could not be retried");
+            return;
+        }
         if (isError) {
             if (error != null || request.sawPassingError) {
                 loop.replicaReads().failed(request, Memory.toLatin1(address + 1, length - 3), loop.nowNs());
@@ -386,6 +390,9 @@ final class RequestQueue {
         if (isError && ErrorKind.ofReply(address, length) == ErrorKind.UNCERTAIN) {
             disconnectIfMuted(request);
         }
+        if (request.script != InvalidatingScripts.NONE) {
+            loop.dispatcher().invalidatingScripts().answered(request, isError);
+        }
         NodeLink by = request.answeredBy();
         if (!request.readOnly && by != null) {
             client.writes().acknowledged(by);
@@ -399,6 +406,16 @@ final class RequestQueue {
         }
         finish(request, address, length);
         goOn();
+    }
+
+    /** A node may serve a read after refusing a transaction on its key, if a rule has moved another key of that. */
+    private boolean hasOvertakenExec(ClientRequest read) {
+        for (ClientRequest r = head; r != null && r != read; r = r.following) {
+            if (r.state == State.TO_REPEAT && r.isExec && r.group == read.group) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void repeatAtPrimary(ClientRequest request, @Nullable NodeAddress primary, String problem) {
@@ -722,16 +739,25 @@ final class RequestQueue {
                 finish(request, request.problem);
                 continue;
             }
+            boolean isSeparated = (request.isExec || request.keepsOwn)
+                    && placement.isCluster()
+                    && !client.transaction().regroup(request);
+            if (isSeparated && request.keepsOwn) {
+                missWatch(request);
+                continue;
+            }
+            if (isSeparated && underWay > 0) {
+                return; // it runs on other connections, so it must wait for the earlier requests
+            }
             request.attempts++;
             request.attemptNs = loop.nowNs();
             loop.stats().repeated++;
             toRepeat--;
             underWay++;
             request.state = State.UNDER_WAY;
-            if ((request.isExec || request.keepsOwn)
-                    && placement.isCluster()
-                    && !client.transaction().regroup(request, size == 1)) {
-                continue;
+            if (isSeparated) {
+                client.transaction().repeatAcrossShards(request);
+                return;
             }
             String problem = loop.dispatcher().sendAgain(client, request);
             if (problem != null) {

@@ -14,6 +14,7 @@ import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
+import dev.torc.store.hashing.Homes;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,9 @@ final class Transaction {
     /** The placement by which the latest group was found. */
     private Placement placement;
 
+    /** The placement rules at MULTI. */
+    private Homes homes = Homes.NONE;
+
     /** Whether a reload has changed the groups since the first key was watched or queued. EXEC then runs nothing. */
     private boolean regrouped;
 
@@ -147,6 +151,7 @@ final class Transaction {
             return client.refuse(Errors.NESTED_MULTI);
         }
         open = true;
+        homes = loop.placement().homes();
         maySplit = loop.settings().splitsMulti();
         readOnly = true;
         demandsFreshness = false;
@@ -295,7 +300,8 @@ final class Transaction {
         }
         commands.command(1).word("EXEC");
         loop.dispatcher().send(client, request, commands);
-        if (request.watched) {
+        // If rules have moved its keys, the EXEC is repeated elsewhere, and later commands must not overtake it.
+        if (request.watched || homes.isChanging() || !homes.equals(placement.homes())) {
             client.waitForAll();
         }
         clear();
@@ -334,34 +340,38 @@ final class Transaction {
      * Routes a WATCH or EXEC again before it is repeated, because a placement rule may have given its keys another
      * group. Single commands follow the node's redirect instead.
      *
-     * @param isAlone whether the client has no other unanswered request
-     * @return false if the keys have been separated, and a transaction across shards has taken the request over
+     * @return false if the keys have been separated
      */
-    boolean regroup(ClientRequest request, boolean isAlone) {
+    boolean regroup(ClientRequest request) {
         Placement now = loop.placement();
         Set<Integer> groups = loop.transactionReader().groupsOf(client, request);
         if (groups.isEmpty() || groups.equals(Set.of(request.group))) {
             return true;
         }
         int first = groups.iterator().next();
-        if (groups.size() == 1 && first >= 0 && now.shard(first) instanceof Shard shard) {
-            if (request.isExec) {
-                request.redirect = shard.primary(); // the old group still tells which later requests it must precede
-            } else {
-                request.group = first;
-            }
-        } else if (request.isExec && isAlone && now.shards().size() > 1) {
-            Encoder queued = new Encoder(loop.memory().pool());
-            queued.appendCopy(request.address(), request.length() - ENCODED_EXEC_BYTES);
-            if (queued.isComplete()) {
-                client.waitForAll();
-                Runnable afterReply = client.tracking().isOn() ? client.tracking()::allChanged : () -> {};
-                loop.later(0, new CrossShardTransaction(client, request, queued, null, afterReply)::start);
-                return false;
-            }
-            queued.clear();
+        if (groups.size() > 1 || first == KeyGroups.SEVERAL) {
+            return now.shards().size() == 1;
+        }
+        if (!request.isExec) {
+            request.group = first;
+        } else if (now.shard(first) instanceof Shard shard) {
+            request.redirect = shard.primary(); // the old group still tells which later requests it must precede
         }
         return true;
+    }
+
+    /** Repeats an EXEC whose keys have been separated. The client has no other request in flight. */
+    void repeatAcrossShards(ClientRequest exec) {
+        Encoder queued = new Encoder(loop.memory().pool());
+        queued.appendCopy(exec.address(), exec.length() - ENCODED_EXEC_BYTES);
+        if (!queued.isComplete()) {
+            queued.clear();
+            client.evict("there is no memory for its request");
+            return;
+        }
+        client.waitForAll();
+        Runnable afterReply = client.tracking().isOn() ? client.tracking()::allChanged : () -> {};
+        loop.later(0, new CrossShardTransaction(client, exec, queued, null, afterReply)::start);
     }
 
     /** Whether earlier replies are missing, or a watching connection has yet to follow a SELECT or HELLO. */

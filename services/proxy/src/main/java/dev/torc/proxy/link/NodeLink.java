@@ -535,6 +535,7 @@ public final class NodeLink implements ConnectionHandler {
             throw new MalformedReplyException("a verdict without a deferred reply");
         }
         Request request = awaitingShards.removeFirst();
+        request.hasAwaitedShards = true;
         int length = request.deferredLength;
         if (isConfirmed) {
             complete(request, awaitingShards.firstReply(), length);

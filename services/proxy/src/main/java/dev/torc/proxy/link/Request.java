@@ -34,6 +34,8 @@ public class Request {
 
     boolean isUnconfirmed;
 
+    boolean hasAwaitedShards;
+
     /** Length of the reply that {@link DeferredRequests} keeps. */
     int deferredLength;
 
@@ -113,6 +115,11 @@ public class Request {
     /** Returns the connection on which the reply arrived, or null. */
     public final @Nullable NodeLink answeredBy() {
         return by;
+    }
+
+    /** Whether the request is a script that may invalidate tags. Only a shared connection tells. */
+    public final boolean hasAwaitedShards() {
+        return hasAwaitedShards;
     }
 
     /** Frees the copy of the request, which then cannot be sent again. */

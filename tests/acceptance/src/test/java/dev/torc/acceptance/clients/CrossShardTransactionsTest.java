@@ -119,7 +119,7 @@ class CrossShardTransactionsTest {
                 "MULTI; SCRIPT FLUSH; SCRIPT EXISTS %s; SET a 1; SET b 1; WAIT 9 0; WAITAOF 0 0 0; EXEC"
                         .formatted(digest));
         assertThat(replies.getLast().wire().replace("\r\n", " "))
-                .matches("\\*6 \\+OK \\*1 :0 \\+OK \\+OK :\\d \\*2 :\\d :\\d ");
+                .matches("\\*6 \\+OK \\*1 :0 \\+OK \\+OK :0 \\*2 :[01] :0 "); // a shard has no replica
 
         try (RespConnection client = new RespConnection("127.0.0.1", proxy.port(), 60_000)) {
             client.expect("MULTI");

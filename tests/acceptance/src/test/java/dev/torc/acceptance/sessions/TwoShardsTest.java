@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -210,6 +211,40 @@ class TwoShardsTest {
     }
 
     @Test
+    void aReadThatIsPipelinedBehindAnInvalidatingScriptIsNotStale() {
+        String source = "if ARGV[1] == 'yes' then redis.call('invalidate', 'tag', 'page:2') end return 1";
+        String digest = application.expect("SCRIPT", "LOAD", source).text();
+        String keys = IntStream.range(0, 20).mapToObj(i -> "entry" + i).collect(Collectors.joining(" "));
+        for (int round = 0; round < 10; round++) {
+            for (String key : keys.split(" ", -1)) {
+                application.expect("SET", key, "stale", "TAGS", "1", "page:2");
+            }
+            assertThat(say(application, "EVALSHA " + digest + " 1 k no; EXISTS " + keys))
+                    .isEqualTo(":1 :20");
+            assertThat(say(application, "EVALSHA " + digest + " 1 k yes; EXISTS " + keys))
+                    .isEqualTo(":1 :0");
+        }
+    }
+
+    @Test
+    void aRuleForIdentifiersKeepsTheirKeysTogether() throws IOException {
+        String rename = "RENAME 9f3a07c1.reply c0ffee00.reply";
+        say(application, "SET 9f3a07c1.reply x");
+        assertThat(say(application, rename)).startsWith("-CROSSSLOT").endsWith("placement add --identifiers");
+
+        RespConnection administrator = administrator();
+        administrator.expect("TORC", "PLACEMENT", "ADD", "0", "IDENTIFIERS");
+        try {
+            SessionCluster.await().until(() -> say(application, rename).equals("+OK"));
+            assertThat(say(application, "MOVE c0ffee00.reply 1")).contains("CROSSSLOT", "placement remove");
+            assertThat(say(application, "SORT list BY weight:*")).endsWith("add --database 0 --prefix ''");
+        } finally {
+            administrator.expect("TORC", "PLACEMENT", "REMOVE", "0", "IDENTIFIERS");
+        }
+        assertThat(say(application, "GET c0ffee00.reply")).isEqualTo("$1 x");
+    }
+
+    @Test
     void aScriptThatWaitsForASilentShardDelaysNoOtherClient() throws IOException {
         RespConnection node = connect(cluster.primary().network().port(), SessionCluster.ADMIN_PASSWORD);
         String key = Stream.iterate("k", name -> name + "k")
@@ -249,7 +284,30 @@ class TwoShardsTest {
             say(clients.get(i), "MULTI; INCR ruled:" + i + "; INCR ruled:other" + i);
         }
         say(administrator(), "TORC PLACEMENT REMOVE 0 PREFIX ruled:");
-        clients.forEach(client -> assertThat(say(client, "EXEC")).isEqualTo("*2 :2 :1"));
+        for (int i = 0; i < clients.size(); i++) {
+            boolean isAlone = i % 2 == 0;
+            assertThat(say(clients.get(i), isAlone ? "EXEC" : "EXEC; GET ruled:other" + i))
+                    .isEqualTo(isAlone ? "*2 :2 :1" : "*2 :2 :1 $1 1");
+        }
+    }
+
+    @Test
+    void aWatchedKeyThatARuleHasMovedCannotChangeUnnoticed() throws IOException {
+        List<RespConnection> clients = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            clients.add(connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD));
+            say(clients.get(i), "WATCH watched:" + i);
+        }
+        say(administrator(), "TORC PLACEMENT ADD 0 PREFIX watched:");
+        try {
+            for (int i = 0; i < clients.size(); i++) {
+                application.expect("SET", "watched:" + i, "theirs");
+                assertThat(say(clients.get(i), "MULTI; SET watched:" + i + " ours; EXEC"))
+                        .isEqualTo("+OK +QUEUED *-1");
+            }
+        } finally {
+            say(administrator(), "TORC PLACEMENT REMOVE 0 PREFIX watched:");
+        }
     }
 
     @Test

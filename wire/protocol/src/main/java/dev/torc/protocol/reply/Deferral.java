@@ -9,8 +9,8 @@ package dev.torc.protocol.reply;
  * must not act on a flagged reply before its verdict. A node without the capability holds back the whole connection
  * instead, so the receiver need not know which kind it has.
  *
- * <p>A script that has invalidated tags also waits for the other shards. That can take seconds, so it must not delay
- * the verdicts behind it: it gets {@link #AWAITS_SHARDS}, and later a final verdict from a second sequence.
+ * <p>A script that may invalidate tags also waits for the other shards. That can take seconds, so it must not delay the
+ * verdicts behind it: it gets {@link #AWAITS_SHARDS}, and later a final verdict from a second sequence.
  */
 public final class Deferral {
     public static final String CAPABILITY = "deferred-replies";
