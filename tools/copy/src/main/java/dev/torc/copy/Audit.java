@@ -168,7 +168,8 @@ public final class Audit implements AutoCloseable {
 
     /** No server lists its scripts, so they cannot be copied. */
     private void countScripts() throws IOException {
-        List<Long> scripts = from.atAll(node -> node.info("memory").number("number_of_cached_scripts"));
+        List<Long> scripts =
+                from.atAll(node -> TargetMonitor.info(node, "memory").number("number_of_cached_scripts"));
         losses.set(Loss.SCRIPTS, Collections.max(scripts));
     }
 

@@ -318,7 +318,7 @@ public final class Definitions {
     public static List<Map<String, String>> libraries(ClusterClient side) throws IOException {
         return side.atAll(node -> {
             Map<String, String> texts = new TreeMap<>();
-            if (node.info("memory").text("number_of_libraries").equals("0")) {
+            if (TargetMonitor.info(node, "memory").text("number_of_libraries").equals("0")) {
                 return texts; // this user need not have the right to list them
             }
             for (RespValue library : list(node, "FUNCTION", "LIST", "WITHCODE")) {
@@ -341,7 +341,7 @@ public final class Definitions {
     public static List<Map<String, ShieldRule>> rules(ClusterClient side) throws IOException {
         return side.atAll(node -> {
             Map<String, ShieldRule> rules = new TreeMap<>();
-            if (node.info("shield").number("shield_stored_rules") == 0) {
+            if (TargetMonitor.info(node, "shield").number("shield_stored_rules") == 0) {
                 return rules; // this user need not have the right to list them
             }
             for (ListedRule listed : ListedRule.allAt(node)) {
@@ -366,7 +366,7 @@ public final class Definitions {
     public static List<Map<String, List<String>>> indexes(ClusterClient side) throws IOException {
         return side.atAll(node -> {
             Map<String, List<String>> indexes = new TreeMap<>();
-            if (node.info("search").number("search_number_of_indexes") == 0) {
+            if (TargetMonitor.info(node, "search").number("search_number_of_indexes") == 0) {
                 return indexes; // this user need not have the right to list them
             }
             boolean isTorc = node.info("server").isTorc();

@@ -38,7 +38,7 @@ public final class TargetMonitor {
     }
 
     /** Returns a section of INFO, and the section {@code server}. A proxy answers for the primaries behind it. */
-    private static InfoReply info(NodeClient node, String section) throws IOException {
+    static InfoReply info(NodeClient node, String section) throws IOException {
         InfoReply own = node.info("server", section);
         return own.text("torc_role").equals("proxy") ? node.info("nodes") : own;
     }

@@ -58,7 +58,7 @@ class ProxyAsTargetTest {
                 watch.check(losses);
                 assertThat(losses.count(Loss.EVICTED)).isPositive().isEqualTo(keys - nodes.keys(0) - nodes.keys(1));
             });
-            assertThat(writer.call("INFO", "nodes").text().lines()).hasSize(3);
+            assertThat(writer.call("INFO", "nodes").text().lines()).hasSize(7);
         }
     }
 }
