@@ -102,6 +102,7 @@ final class SizeCommand extends ClusterCommand.Looking {
         } else {
             out.println("Done. These nodes are in no shard, and can be stopped: "
                     + after.spares().stream().map(Node::address).collect(Collectors.joining(", ")));
+            out.println("Keep a machine of torc up running if it has a manager, or if applications connect to it.");
         }
         return ExitCode.OK;
     }

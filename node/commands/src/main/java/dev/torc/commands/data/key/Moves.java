@@ -83,7 +83,7 @@ final class Moves {
                         || homes.of(db, call.key(key)) != homes.of(call.db(), call.key(key)))) {
             throw new CommandException(Errors.CROSS_SLOT.text()
                     + " (expected: a key that is under no placement rule in either database, and no pinned database)."
-                    + " Use DUMP and RESTORE, or remove the rule with: torc cluster placement remove");
+                    + " Use DUMP and RESTORE, or find the rule with: torc cluster placement list");
         }
         return db;
     }
