@@ -96,6 +96,9 @@ final class ClientRequest extends Request {
 
     boolean isExec;
 
+    /** Whether a placement rule may hold its keys together, although the command or transaction can span shards. */
+    boolean isSeparable;
+
     /** Whether the request needs a connection of its own, because it may block or is a search. */
     boolean alone;
 
@@ -175,10 +178,20 @@ final class ClientRequest extends Request {
         if (blocking != null) {
             blocking.passed(address, replyLength);
         } else if (Memory.getByte(address) == '-') {
-            sawPassingError |= PassingError.of(address, replyLength, true) != null;
+            sawPassingError |= passingError(address, replyLength, true) != null;
         } else if (warmsUp && Memory.getByte(address) == ':') {
             timeToLiveMs = Resp.number(address);
         }
+    }
+
+    /** Like {@link PassingError#of}. A node that has heard of a rule's removal first may also answer CROSSSLOT. */
+    @Nullable PassingError passingError(long address, int length, boolean isCluster) {
+        if (isSeparable
+                && Memory.toLatin1(address + 1, length - 3) instanceof String text
+                && text.startsWith("CROSSSLOT")) {
+            return new PassingError(text, null, false);
+        }
+        return PassingError.of(address, length, isCluster);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.torc.proxy.link.PassingError;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.Shard;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ final class CrossShardTransaction {
     /**
      * Takes over the commands and the watching connections.
      *
-     * @param exec stands for the EXEC in the client's queue
+     * @param exec stands for the EXEC in the client's queue, or for the transaction's only command
      */
     CrossShardTransaction(
             Client client, ClientRequest exec, Encoder queued, @Nullable Watches watches, Runnable afterReply) {
@@ -253,7 +254,7 @@ final class CrossShardTransaction {
             } else if (isUnsupported) {
                 fail(KeyGroups.crossSlotInMulti(loop.placement()));
             } else {
-                fail(cause.startsWith("CROSSSLOT") ? cause : ABORTED + cause.replaceFirst("^ERR ", ""));
+                fail(cause.startsWith("CROSSSLOT") || !exec.isExec ? cause : ABORTED + cause.replaceFirst("^ERR ", ""));
             }
         }
 
@@ -346,7 +347,8 @@ final class CrossShardTransaction {
             plan.release();
             if (hasReply) {
                 release();
-                client.queue().conclude(exec, reply.first(), reply.length());
+                long start = exec.isExec ? reply.first() : Resp.firstElement(reply.first());
+                client.queue().conclude(exec, start, (int) (reply.first() + reply.length() - start));
                 afterReply.run();
             } else if (exec.readOnly) {
                 tryAgain("ERR not executed: a shard's replies were lost");

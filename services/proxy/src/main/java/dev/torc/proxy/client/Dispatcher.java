@@ -67,7 +67,6 @@ final class Dispatcher {
     /** By command index, whether it runs a script that may write. */
     private final boolean[] runsScript;
 
-    private final InvalidatingScripts invalidatingScripts = new InvalidatingScripts();
     private final CommandWords words;
     private final UserCheck rights = new UserCheck();
     private final KeyGroups keys = new KeyGroups();
@@ -95,10 +94,6 @@ final class Dispatcher {
         this.splitter = new Splitter(loop, this);
         this.scans = new KeyScans(loop);
         this.admin = new AdminCommands(loop, splitter);
-    }
-
-    InvalidatingScripts invalidatingScripts() {
-        return invalidatingScripts;
     }
 
     private static boolean awaitsCluster(CommandSpec spec) {
@@ -210,6 +205,9 @@ final class Dispatcher {
     private boolean dispatchApart(Client client, CommandSpec spec, Route route) {
         if (client.mustWaitForAll()) {
             return false;
+        }
+        if (spec.has(Trait.USES_FUNCTIONS)) {
+            loop.proxy().invalidatingScripts().functionsChange(loop.nowNs());
         }
         isSendingApart = true;
         try {
@@ -416,10 +414,11 @@ final class Dispatcher {
         request.needsPrimary = ReplicaReads.needsPrimary(spec, words);
         request.keyWord = Math.max(0, spec.firstKey());
         request.alone = alone;
+        request.isSeparable = isSeparable(client, spec);
         request.written = hot == null ? null : keys.written(spec, words);
         request.mayWarmUp = loop.placement().hasFormer() && spec.fullName().equals("get");
         loop.warmUp().forget(client, spec, words);
-        boolean holdsLaterCommands = alone || runsScript[spec.index()] && mayInvalidateElsewhere(client, request);
+        boolean holdsLaterCommands = alone || runsScript[spec.index()] && mayInvalidateElsewhere(client, spec, request);
         if (blocking != null) {
             request.blocking = blocking;
             request.repliesBefore = blocking.questions();
@@ -436,13 +435,17 @@ final class Dispatcher {
         return true;
     }
 
-    private boolean mayInvalidateElsewhere(Client client, ClientRequest request) {
+    boolean isSeparable(Client client, CommandSpec spec) {
+        return spec.has(Trait.DIVISIBLE) && loop.placement().homes().hasRules(client.state().database);
+    }
+
+    private boolean mayInvalidateElsewhere(Client client, CommandSpec spec, ClientRequest request) {
         if (loop.placement().connected().size() <= 1) {
             return false;
         }
-        long script = InvalidatingScripts.idOf(words);
+        long script = InvalidatingScripts.idOf(spec, words);
         request.script = client.tracking().isOn() ? InvalidatingScripts.NONE : script;
-        return invalidatingScripts.mayInvalidate(script);
+        return loop.proxy().invalidatingScripts().mayInvalidate(script, loop.nowNs());
     }
 
     /** Whether the proxy's own copy of a value may answer a client. If not, the nodes serve it. */
@@ -520,6 +523,9 @@ final class Dispatcher {
     private void begin(Client client, ClientRequest request, long address, int length) {
         request.awaitsCluster = isSendingApart;
         client.queue().add(request);
+        if (loop.placement().homes().isPivot(request.group)) {
+            client.waitForAll(); // its keys are moving one shard at a time, so a later command could overtake it
+        }
         String problem = trySend(client, request, address, length);
         if (problem != null) {
             if (request.keep(loop.memory().pool(), address, length)) {

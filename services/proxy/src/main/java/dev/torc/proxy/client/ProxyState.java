@@ -50,6 +50,7 @@ public final class ProxyState {
     private final LongAdder hotReplies = new LongAdder();
     private final SlowRequests slow = new SlowRequests();
     private final CrossSlot crossSlot = new CrossSlot();
+    private final InvalidatingScripts invalidatingScripts = new InvalidatingScripts();
     private final Pause pause = new Pause();
     private final AtomicInteger databases = new AtomicInteger(1);
     private final Budgets budgets = new Budgets();
@@ -185,6 +186,10 @@ public final class ProxyState {
 
     CrossSlot crossSlot() {
         return crossSlot;
+    }
+
+    InvalidatingScripts invalidatingScripts() {
+        return invalidatingScripts;
     }
 
     Pause pause() {

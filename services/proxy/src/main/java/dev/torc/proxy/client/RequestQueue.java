@@ -327,7 +327,7 @@ final class RequestQueue {
         if (isError && loadWait.takes(request, address, length)) {
             return;
         }
-        PassingError error = isError ? PassingError.of(address, length, placement.isCluster()) : null;
+        PassingError error = isError ? request.passingError(address, length, placement.isCluster()) : null;
         NodeLink own = request.own;
         if (own != null && !request.keepsOwn) {
             request.own = null;
@@ -351,7 +351,7 @@ final class RequestQueue {
             repeatAtPrimary(request, shard.primary(), "ERR not executed: an earlier request could not be retried");
             return;
         }
-        if (toRepeat > 0 && !isError && request.readOnly && hasOvertakenExec(request) && wantsRepeat(request)) {
+        if (toRepeat > 0 && !isError && request.readOnly && hasOvertakenWrite(request) && wantsRepeat(request)) {
             repeat(request, "ERR not executed: an earlier request could not be retried");
             return;
         }
@@ -391,7 +391,7 @@ final class RequestQueue {
             disconnectIfMuted(request);
         }
         if (request.script != InvalidatingScripts.NONE) {
-            loop.dispatcher().invalidatingScripts().answered(request, isError);
+            loop.proxy().invalidatingScripts().answered(request, isError);
         }
         NodeLink by = request.answeredBy();
         if (!request.readOnly && by != null) {
@@ -408,10 +408,10 @@ final class RequestQueue {
         goOn();
     }
 
-    /** A node may serve a read after refusing a transaction on its key, if a rule has moved another key of that. */
-    private boolean hasOvertakenExec(ClientRequest read) {
+    /** A node may serve a read after refusing a write to its key, if a rule has moved another key of that. */
+    private boolean hasOvertakenWrite(ClientRequest read) {
         for (ClientRequest r = head; r != null && r != read; r = r.following) {
-            if (r.state == State.TO_REPEAT && r.isExec && r.group == read.group) {
+            if (r.state == State.TO_REPEAT && r.isSeparable && !r.readOnly && r.group == read.group) {
                 return true;
             }
         }
@@ -739,7 +739,7 @@ final class RequestQueue {
                 finish(request, request.problem);
                 continue;
             }
-            boolean isSeparated = (request.isExec || request.keepsOwn)
+            boolean isSeparated = (request.isExec || request.keepsOwn || request.isSeparable)
                     && placement.isCluster()
                     && !client.transaction().regroup(request);
             if (isSeparated && request.keepsOwn) {

@@ -57,6 +57,7 @@ final class Splitter {
         request.needsPrimary = ReplicaReads.needsPrimary(spec, words);
         request.keyWord = Math.max(0, spec.firstKey());
         request.merge = merge;
+        request.isSeparable = dispatcher.isSeparable(client, spec);
         request.written = loop.hotKeys() == null ? null : written;
         dispatcher.send(client, request, encoder);
     }

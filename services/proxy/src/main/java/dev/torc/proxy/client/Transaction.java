@@ -12,6 +12,7 @@ import dev.torc.proxy.merge.Merges;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import dev.torc.store.hashing.Homes;
@@ -292,6 +293,7 @@ final class Transaction {
         ClientRequest request = newRequest();
         request.group = anyGroup;
         request.repliesBefore = count + 1;
+        request.isSeparable = hasRules(homes) || hasRules(placement.homes());
         if (watch != null) {
             request.own =
                     watch.take(Objects.requireNonNull(placement.shard(anyGroup)).primary());
@@ -301,11 +303,15 @@ final class Transaction {
         commands.command(1).word("EXEC");
         loop.dispatcher().send(client, request, commands);
         // If rules have moved its keys, the EXEC is repeated elsewhere, and later commands must not overtake it.
-        if (request.watched || homes.isChanging() || !homes.equals(placement.homes())) {
+        if (request.watched || !homes.equals(placement.homes())) {
             client.waitForAll();
         }
         clear();
         return true;
+    }
+
+    private boolean hasRules(Homes some) {
+        return some.hasRules(client.state().database);
     }
 
     private boolean executeInParts() {
@@ -337,8 +343,8 @@ final class Transaction {
     }
 
     /**
-     * Routes a WATCH or EXEC again before it is repeated, because a placement rule may have given its keys another
-     * group. Single commands follow the node's redirect instead.
+     * Routes a WATCH, EXEC or divisible command again before it is repeated, because a placement rule may have given
+     * its keys another group. Other commands follow the node's redirect instead.
      *
      * @return false if the keys have been separated
      */
@@ -352,7 +358,7 @@ final class Transaction {
         if (groups.size() > 1 || first == KeyGroups.SEVERAL) {
             return now.shards().size() == 1;
         }
-        if (!request.isExec) {
+        if (request.keepsOwn) {
             request.group = first;
         } else if (now.shard(first) instanceof Shard shard) {
             request.redirect = shard.primary(); // the old group still tells which later requests it must precede
@@ -360,10 +366,19 @@ final class Transaction {
         return true;
     }
 
-    /** Repeats an EXEC whose keys have been separated. The client has no other request in flight. */
-    void repeatAcrossShards(ClientRequest exec) {
+    /** Repeats a request whose keys have been separated, as a transaction. The client has no other one in flight. */
+    void repeatAcrossShards(ClientRequest request) {
         Encoder queued = new Encoder(loop.memory().pool());
-        queued.appendCopy(exec.address(), exec.length() - ENCODED_EXEC_BYTES);
+        long start = request.address();
+        long end = start + request.length();
+        if (request.isExec) {
+            queued.appendCopy(start, request.length() - ENCODED_EXEC_BYTES);
+        } else {
+            for (int i = 0; i < request.repliesBefore; i++) { // ASKING or CLIENT CACHING
+                start += Resp.lengthOf(start, end);
+            }
+            queued.command(1).word("MULTI").appendCopy(start, (int) (end - start));
+        }
         if (!queued.isComplete()) {
             queued.clear();
             client.evict("there is no memory for its request");
@@ -371,7 +386,7 @@ final class Transaction {
         }
         client.waitForAll();
         Runnable afterReply = client.tracking().isOn() ? client.tracking()::allChanged : () -> {};
-        loop.later(0, new CrossShardTransaction(client, exec, queued, null, afterReply)::start);
+        loop.later(0, new CrossShardTransaction(client, request, queued, null, afterReply)::start);
     }
 
     /** Whether earlier replies are missing, or a watching connection has yet to follow a SELECT or HELLO. */
@@ -432,6 +447,7 @@ final class Transaction {
         ClientRequest request = new ClientRequest(client.queue());
         request.group = keys;
         request.keepsOwn = true;
+        request.isSeparable = hasRules(placement.homes());
         request.merge = merge;
         request.written = loop.hotKeys() == null ? null : WrittenKeys.NONE;
         Shard shard = placement.shard(keys);

@@ -122,6 +122,11 @@ public final class Homes {
         return change != null;
     }
 
+    /** Whether a slot is the home of the rule that is changing, so that its keys may be on several shards. */
+    public boolean isPivot(int slot) {
+        return change != null && change.pivot == slot;
+    }
+
     public WholeDatabases pinned() {
         return pinned;
     }

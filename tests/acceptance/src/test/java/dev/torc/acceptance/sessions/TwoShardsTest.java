@@ -4,6 +4,9 @@ import static dev.torc.acceptance.sessions.SessionsTest.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.backup.BackupCommand;
+import dev.torc.copy.Definitions;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -11,9 +14,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -236,7 +241,7 @@ class TwoShardsTest {
         administrator.expect("TORC", "PLACEMENT", "ADD", "0", "IDENTIFIERS");
         try {
             SessionCluster.await().until(() -> say(application, rename).equals("+OK"));
-            assertThat(say(application, "MOVE c0ffee00.reply 1")).contains("CROSSSLOT", "placement remove");
+            assertThat(say(application, "MOVE c0ffee00.reply 1")).contains("CROSSSLOT", "placement list");
             assertThat(say(application, "SORT list BY weight:*")).endsWith("add --database 0 --prefix ''");
         } finally {
             administrator.expect("TORC", "PLACEMENT", "REMOVE", "0", "IDENTIFIERS");
@@ -288,6 +293,60 @@ class TwoShardsTest {
             boolean isAlone = i % 2 == 0;
             assertThat(say(clients.get(i), isAlone ? "EXEC" : "EXEC; GET ruled:other" + i))
                     .isEqualTo(isAlone ? "*2 :2 :1" : "*2 :2 :1 $1 1");
+        }
+    }
+
+    @Test
+    void commandsOnSeveralKeysSurviveTheRemovalOfTheirRule() throws Exception {
+        String keys = IntStream.range(0, 8).mapToObj(i -> "apart:" + i).collect(Collectors.joining(" "));
+        String pairs = keys.replace(" ", " %1$d ") + " %1$d";
+        RespConnection administrator = administrator();
+        RespConnection queuing = connect(cluster.port(0), SessionCluster.APPLICATION_PASSWORD);
+        for (int change = 0; change < 3; change++) {
+            say(administrator, "TORC PLACEMENT ADD 0 PREFIX apart:");
+            SessionCluster.await()
+                    .until(() -> say(application, "SUNION " + keys).matches("\\*0|-WRONGTYPE.*"));
+            say(queuing, "MULTI; EXISTS " + keys);
+            FutureTask<String> removal =
+                    new FutureTask<>(() -> say(administrator, "TORC PLACEMENT REMOVE 0 PREFIX apart:"));
+            Thread.ofVirtual().start(removal);
+            int round = 0;
+            do {
+                round = (round + 1) % 10;
+                assertThat(say(application, "MSET " + pairs.formatted(round) + "; MGET " + keys))
+                        .isEqualTo("+OK *8" + (" $1 " + round).repeat(8));
+                assertThat(say(application, "WATCH " + keys + "; UNWATCH")).isEqualTo("+OK +OK");
+            } while (!removal.isDone());
+            assertThat(removal.get()).isEqualTo("+OK");
+            assertThat(say(queuing, "EXEC")).isEqualTo("*1 :8");
+        }
+    }
+
+    @Test
+    void aFunctionThatBeginsToInvalidateHoldsItsPipeline() throws IOException {
+        String library = "#!lua name=replaced\nredis.register_function('replaced', function() %s return 1 end)";
+        String keys = IntStream.range(0, 20).mapToObj(i -> "entry" + i).collect(Collectors.joining(" "));
+        RespConnection node = connect(cluster.primary().network().port(), SessionCluster.ADMIN_PASSWORD);
+        node.expect("FUNCTION", "LOAD", "REPLACE", library.formatted(""));
+        try {
+            for (String key : keys.split(" ", -1)) {
+                application.expect("SET", key, "stale", "TAGS", "1", "page:3");
+            }
+            assertThat(say(application, "FCALL replaced 1 k; EXISTS " + keys)).isEqualTo(":1 :20");
+            assertThat(librariesThatToolsSee()).containsKey("replaced");
+
+            application.expect(
+                    "FUNCTION", "LOAD", "REPLACE", library.formatted("redis.call('invalidate', 'tag', 'page:3')"));
+            assertThat(say(application, "FCALL replaced 1 k; EXISTS " + keys)).isEqualTo(":1 :0");
+        } finally {
+            node.expect("FUNCTION", "DELETE", "replaced");
+        }
+    }
+
+    private static Map<String, String> librariesThatToolsSee() throws IOException {
+        String url = "redis://:" + SessionCluster.ADMIN_PASSWORD + "@" + SessionCluster.HOST + ":" + cluster.port(0);
+        try (ClusterClient client = new ClusterClient(Cluster.at(url), Duration.ofMinutes(1))) {
+            return Definitions.libraries(client).getFirst();
         }
     }
 
