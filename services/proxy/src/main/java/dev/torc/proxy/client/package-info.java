@@ -24,7 +24,7 @@
  *   uses    loop routing requests transactions pubsub tracking
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it
- *   shared  Dispatcher Route KeyGroups KeySplit CrossSlot ReplicaReads WarmUp SearchTurns
+ *   shared  Dispatcher Route KeyGroups KeySplit CrossSlot ReplicaReads WarmUp SearchTurns InvalidatingScripts
  *   own     Splitter KeyScans AdminCommands
  *   uses    loop connection requests transactions pubsub tracking local
  *
