@@ -108,6 +108,12 @@ final class ClientRequest extends Request {
     /** The ID of a script whose reply tells the {@link InvalidatingScripts} what it does. */
     long script = InvalidatingScripts.NONE;
 
+    /** Whether this read was sent behind an unanswered script. It then keeps its bytes until its reply is written. */
+    boolean isBehindScript;
+
+    /** Whether this read may have overtaken a script's invalidation, so that its reply does not count. */
+    boolean mayBeStale;
+
     /** Whether the request is a command of search, which takes one of the {@link SearchTurns}. */
     boolean isSearch;
 

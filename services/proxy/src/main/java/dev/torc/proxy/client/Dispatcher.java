@@ -207,7 +207,7 @@ final class Dispatcher {
             return false;
         }
         if (spec.has(Trait.USES_FUNCTIONS)) {
-            loop.proxy().invalidatingScripts().functionsChange(loop.nowNs());
+            loop.proxy().invalidatingScripts().clear();
         }
         isSendingApart = true;
         try {
@@ -418,7 +418,7 @@ final class Dispatcher {
         request.written = hot == null ? null : keys.written(spec, words);
         request.mayWarmUp = loop.placement().hasFormer() && spec.fullName().equals("get");
         loop.warmUp().forget(client, spec, words);
-        boolean holdsLaterCommands = alone || runsScript[spec.index()] && mayInvalidateElsewhere(client, spec, request);
+        boolean holdsLaterCommands = alone || runsScript[spec.index()] && mayInvalidateElsewhere(client, request);
         if (blocking != null) {
             request.blocking = blocking;
             request.repliesBefore = blocking.questions();
@@ -439,13 +439,13 @@ final class Dispatcher {
         return spec.has(Trait.DIVISIBLE) && loop.placement().homes().hasRules(client.state().database);
     }
 
-    private boolean mayInvalidateElsewhere(Client client, CommandSpec spec, ClientRequest request) {
+    private boolean mayInvalidateElsewhere(Client client, ClientRequest request) {
         if (loop.placement().connected().size() <= 1) {
             return false;
         }
-        long script = InvalidatingScripts.idOf(spec, words);
+        long script = InvalidatingScripts.idOf(words);
         request.script = client.tracking().isOn() ? InvalidatingScripts.NONE : script;
-        return loop.proxy().invalidatingScripts().mayInvalidate(script, loop.nowNs());
+        return loop.proxy().invalidatingScripts().mayInvalidate(script);
     }
 
     /** Whether the proxy's own copy of a value may answer a client. If not, the nodes serve it. */

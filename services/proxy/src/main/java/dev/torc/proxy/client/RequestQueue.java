@@ -18,6 +18,7 @@ import dev.torc.proxy.zone.ReadOrder;
 import dev.torc.proxy.zone.ReadOrder.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,17 +26,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One client's pending requests. Replies are returned in request order, whichever node answers first.
  *
- * <p><b>Retries.</b> After a redirect, a temporary refusal or a lost connection, a request is retried transparently if
- * it is read-only or was certainly not executed. The retry waits until the client has nothing else in flight, and new
- * requests wait for it, so two commands on one key are never reordered.
+ * <p>After a redirect, a temporary refusal or a lost connection, a request is passed to {@link Retries} if it is
+ * read-only or was certainly not executed.
  */
 final class RequestQueue {
     private static final long MS = 1_000_000;
-
-    /** Pause before the second attempt. Each further pause is this much longer. */
-    private static final long PAUSE_NS = 10 * MS;
-
-    private static final long PAUSE_MAX_NS = 100 * MS;
 
     private static final String PLACE_UNKNOWN =
             "ERR not executed: the stream is moving to another node, and entries might be missed"
@@ -56,6 +51,7 @@ final class RequestQueue {
     private final Freshness freshness = new Freshness();
     private final ReadOrder order = new ReadOrder();
     private final LoadWait loadWait;
+    private final Retries retries;
 
     private @Nullable ClientRequest head;
     private @Nullable ClientRequest tail;
@@ -102,8 +98,10 @@ final class RequestQueue {
     /** {@link ReplicaReads#changes} when the first unanswered request was sent. */
     private int readerChanges;
 
+    /** Number of scripts whose replies are not written yet, and that may turn out to invalidate. */
+    private int scripts;
+
     private int toRepeat;
-    private boolean pausing;
     private boolean muted;
     private boolean gone;
 
@@ -115,6 +113,7 @@ final class RequestQueue {
         this.client = client;
         this.output = output;
         this.loadWait = new LoadWait(loop, client);
+        this.retries = new Retries(loop, client, this);
         this.placement = loop.placement();
     }
 
@@ -236,6 +235,8 @@ final class RequestQueue {
         request.patientSinceNs = request.arrivedNs;
         request.attemptNs = request.arrivedNs;
         request.muted = muted;
+        request.isBehindScript = scripts > 0 && request.readOnly && !request.demandsFreshness;
+        scripts += request.script == InvalidatingScripts.NONE ? 0 : 1;
     }
 
     /** Sets whether requests appended from now on get no reply. */
@@ -283,7 +284,8 @@ final class RequestQueue {
         return those(ClientRequest::mayBlock);
     }
 
-    private List<ClientRequest> those(Predicate<ClientRequest> wanted) {
+    /** Returns some of the requests, in their order. */
+    List<ClientRequest> those(Predicate<ClientRequest> wanted) {
         List<ClientRequest> all = new ArrayList<>();
         for (ClientRequest r = head; r != null; r = r.following) {
             if (wanted.test(r)) {
@@ -351,7 +353,11 @@ final class RequestQueue {
             repeatAtPrimary(request, shard.primary(), "ERR not executed: an earlier request could not be retried");
             return;
         }
-        if (toRepeat > 0 && !isError && request.readOnly && hasOvertakenWrite(request) && wantsRepeat(request)) {
+        if (request.mayBeStale) {
+            repeat(request, Retries.STALE);
+            return;
+        }
+        if (toRepeat > 0 && !isError && retries.hasOvertakenWrite(request) && wantsRepeat(request)) {
             repeat(request, "ERR not executed: an earlier request could not be retried");
             return;
         }
@@ -392,6 +398,9 @@ final class RequestQueue {
         }
         if (request.script != InvalidatingScripts.NONE) {
             loop.proxy().invalidatingScripts().answered(request, isError);
+            if (request.hasAwaitedShards()) {
+                repeatReadsBehind(request);
+            }
         }
         NodeLink by = request.answeredBy();
         if (!request.readOnly && by != null) {
@@ -408,14 +417,25 @@ final class RequestQueue {
         goOn();
     }
 
-    /** A node may serve a read after refusing a write to its key, if a rule has moved another key of that. */
-    private boolean hasOvertakenWrite(ClientRequest read) {
-        for (ClientRequest r = head; r != null && r != read; r = r.following) {
-            if (r.state == State.TO_REPEAT && r.isSeparable && !r.readOnly && r.group == read.group) {
-                return true;
+    /** Discards what other shards have answered, or will answer, before a script's invalidation reached them. */
+    private void repeatReadsBehind(ClientRequest script) {
+        for (ClientRequest r = script.following; r != null; r = r.following) {
+            if (r.isBehindScript && r.address() != 0 && !areOnOneShard(r, script)) {
+                r.mayBeStale = true;
+                if (r.state == State.DONE) {
+                    heldBytes -= r.heldLength();
+                    r.releaseHeld(loop.memory().pool());
+                    underWay++;
+                    awaitRetry(r, Retries.STALE);
+                }
             }
         }
-        return false;
+    }
+
+    private boolean areOnOneShard(ClientRequest one, ClientRequest other) {
+        return one.group != ClientRequest.ANY_GROUP
+                && other.group != ClientRequest.ANY_GROUP
+                && Objects.equals(placement.shard(one.group), placement.shard(other.group));
     }
 
     private void repeatAtPrimary(ClientRequest request, @Nullable NodeAddress primary, String problem) {
@@ -463,7 +483,7 @@ final class RequestQueue {
         }
     }
 
-    private void endWait(ClientRequest request) {
+    void endWait(ClientRequest request) {
         client.writes().forget();
         finish(request, AcknowledgedWrites.UNCERTAIN);
     }
@@ -471,7 +491,7 @@ final class RequestQueue {
     /** Renews the patience with a request that has waited for a key at its node, since that time was no trouble. */
     private void noteWait(ClientRequest request) {
         BlockingCommand command = request.blocking;
-        if ((command != null || request.term != null) && loop.nowNs() - request.attemptNs > PAUSE_MAX_NS) {
+        if ((command != null || request.term != null) && loop.nowNs() - request.attemptNs > Retries.PAUSE_MAX_NS) {
             request.patientSinceNs = loop.nowNs();
             request.attempts = Math.min(request.attempts, 1);
             request.once |= command != null && command.hasLostItsPlace();
@@ -550,25 +570,46 @@ final class RequestQueue {
         goOn();
     }
 
-    private void missWatch(ClientRequest watch) {
+    void missWatch(ClientRequest watch) {
         client.transaction().missedWatch();
         finish(watch, Answer.OK);
     }
 
-    private boolean wantsRepeat(ClientRequest request) {
+    boolean wantsRepeat(ClientRequest request) {
         return request.address() != 0
                 && !request.once
                 && loop.nowNs() - request.patientSinceNs < loop.settings().patienceMs() * MS;
     }
 
     private void repeat(ClientRequest request, String problem) {
-        request.problem = problem;
-        request.state = State.TO_REPEAT;
         request.sawPassingError = false;
         request.own = null;
+        awaitRetry(request, problem);
+        goOn();
+    }
+
+    /** @param problem the client's error if retrying does not help */
+    void awaitRetry(ClientRequest request, String problem) {
+        request.problem = problem;
+        request.state = State.TO_REPEAT;
         underWay--;
         toRepeat++;
-        goOn();
+        retries.add(request);
+    }
+
+    void retryBegins(ClientRequest request) {
+        request.state = State.UNDER_WAY;
+        toRepeat--;
+        underWay++;
+    }
+
+    /** Whether requests await a retry, and none is in flight. */
+    boolean isRetryDue() {
+        return !gone && toRepeat > 0 && underWay == 0;
+    }
+
+    boolean hasRequestsInFlight() {
+        return underWay > 0;
     }
 
     /** Ends a request that its sender has carried out in several steps, with a reply or an error. */
@@ -596,7 +637,7 @@ final class RequestQueue {
     }
 
     /** Ends a request with an error. */
-    private void finish(ClientRequest request, String error) {
+    void finish(ClientRequest request, String error) {
         disconnectIfMuted(request);
         finish(request, Answer.error(error));
     }
@@ -620,7 +661,9 @@ final class RequestQueue {
         request.state = State.DONE;
         request.moveTo(Place.ANYWHERE);
         loadWait.answered(request, address, length);
-        request.release();
+        if (!request.isBehindScript) {
+            request.release();
+        }
         if (request.written != null && mayWrite(request)) {
             writes--;
             loop.proxy().written().written(request.written);
@@ -656,6 +699,8 @@ final class RequestQueue {
         tail = head == null ? null : tail;
         lastMessage = request == lastMessage ? null : lastMessage;
         size--;
+        scripts -= request.script == InvalidatingScripts.NONE ? 0 : 1;
+        request.release();
         unblock();
         Merge merge = request.merge;
         Bytes to = request.muted ? new Bytes(loop.memory().pool()) : output;
@@ -676,40 +721,12 @@ final class RequestQueue {
         }
     }
 
-    // ---- sending again
-
     /** Lets the client continue, and repeats requests that must be sent again. Called after each change. */
     private void goOn() {
-        if (toRepeat > 0 && underWay == 0 && !pausing) {
-            pauseOrSend();
+        if (isRetryDue()) {
+            retries.begin();
         }
         client.wake();
-    }
-
-    private void pauseOrSend() {
-        int attempts = 0;
-        boolean redirected = true;
-        for (ClientRequest r = head; r != null; r = r.following) {
-            if (r.state == State.TO_REPEAT) {
-                attempts = Math.max(attempts, r.attempts);
-                redirected &= r.redirect != null;
-            }
-        }
-        if (redirected && attempts < 3) {
-            sendAgain();
-        }
-        if (toRepeat > 0 && underWay == 0) {
-            pausing = true;
-            loop.later(Math.min(PAUSE_MAX_NS, PAUSE_NS * (1 + attempts)), this::pauseIsOver);
-        }
-    }
-
-    private void pauseIsOver() {
-        pausing = false;
-        if (!gone) {
-            sendAgain();
-            goOn();
-        }
     }
 
     /**
@@ -720,67 +737,11 @@ final class RequestQueue {
         return loop.placement().hasGroupsOf(placement);
     }
 
-    private void sendAgain() {
-        List<ClientRequest> all = those(request -> request.state == State.TO_REPEAT);
-        boolean movedAway = !groupsHold();
+    /** Adopts the current placement for a retry. Returns whether the groups still hold. */
+    boolean updatePlacement() {
+        boolean holds = groupsHold();
         placement = loop.placement();
-        for (ClientRequest request : all) {
-            if (request.term != null) {
-                // A part of WAIT follows its term instead of a group, and the other parts may finish first.
-                if (request.term.latest().isLost() || !wantsRepeat(request)) {
-                    endWait(request);
-                    continue;
-                }
-            } else if (request.keepsOwn && (movedAway || !wantsRepeat(request))) {
-                missWatch(request);
-                continue;
-            } else if (movedAway || !wantsRepeat(request) || !request.readOnly && wasOvertaken(request)) {
-                loop.stats().notExecuted++;
-                finish(request, request.problem);
-                continue;
-            }
-            boolean isSeparated = (request.isExec || request.keepsOwn || request.isSeparable)
-                    && placement.isCluster()
-                    && !client.transaction().regroup(request);
-            if (isSeparated && request.keepsOwn) {
-                missWatch(request);
-                continue;
-            }
-            if (isSeparated && underWay > 0) {
-                return; // it runs on other connections, so it must wait for the earlier requests
-            }
-            request.attempts++;
-            request.attemptNs = loop.nowNs();
-            loop.stats().repeated++;
-            toRepeat--;
-            underWay++;
-            request.state = State.UNDER_WAY;
-            if (isSeparated) {
-                client.transaction().repeatAcrossShards(request);
-                return;
-            }
-            String problem = loop.dispatcher().sendAgain(client, request);
-            if (problem != null) {
-                loop.suspectTopology();
-                loop.replicaReads().failed(request, problem, loop.nowNs());
-                toRepeat++;
-                underWay--;
-                request.state = State.TO_REPEAT;
-                request.redirect = null;
-                request.own = request.keepsOwn ? null : request.own;
-                request.problem = problem;
-            }
-        }
-    }
-
-    /** Whether a later command on the same keys was executed already. Running this one now would undo it. */
-    private static boolean wasOvertaken(ClientRequest request) {
-        for (ClientRequest r = request.following; r != null; r = r.following) {
-            if (r.state == State.DONE && !r.readOnly && r.group == request.group) {
-                return true;
-            }
-        }
-        return false;
+        return holds;
     }
 
     /** Drops all requests, because the client has gone. Their replies will be ignored. */
@@ -795,7 +756,7 @@ final class RequestQueue {
             if (r.own != null) {
                 r.own.close();
             }
-            if (r.state == State.TO_REPEAT) {
+            if (r.state != State.UNDER_WAY) {
                 r.release();
             }
         }

@@ -30,6 +30,7 @@
  *
  * requests: keeps a client's replies in order, and sends a request again where that is safe
  *   shared  RequestQueue ClientRequest BlockingCommand AcknowledgedWrites LoadWait
+ *   own     Retries
  *   uses    loop connection routing transactions statistics
  *
  * transactions: MULTI, EXEC and WATCH

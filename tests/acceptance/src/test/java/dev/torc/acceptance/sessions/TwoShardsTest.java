@@ -219,11 +219,8 @@ class TwoShardsTest {
     void aReadThatIsPipelinedBehindAnInvalidatingScriptIsNotStale() {
         String source = "if ARGV[1] == 'yes' then redis.call('invalidate', 'tag', 'page:2') end return 1";
         String digest = application.expect("SCRIPT", "LOAD", source).text();
-        String keys = IntStream.range(0, 20).mapToObj(i -> "entry" + i).collect(Collectors.joining(" "));
         for (int round = 0; round < 10; round++) {
-            for (String key : keys.split(" ", -1)) {
-                application.expect("SET", key, "stale", "TAGS", "1", "page:2");
-            }
+            String keys = tagEntries("page:2");
             assertThat(say(application, "EVALSHA " + digest + " 1 k no; EXISTS " + keys))
                     .isEqualTo(":1 :20");
             assertThat(say(application, "EVALSHA " + digest + " 1 k yes; EXISTS " + keys))
@@ -325,13 +322,10 @@ class TwoShardsTest {
     @Test
     void aFunctionThatBeginsToInvalidateHoldsItsPipeline() throws IOException {
         String library = "#!lua name=replaced\nredis.register_function('replaced', function() %s return 1 end)";
-        String keys = IntStream.range(0, 20).mapToObj(i -> "entry" + i).collect(Collectors.joining(" "));
         RespConnection node = connect(cluster.primary().network().port(), SessionCluster.ADMIN_PASSWORD);
         node.expect("FUNCTION", "LOAD", "REPLACE", library.formatted(""));
         try {
-            for (String key : keys.split(" ", -1)) {
-                application.expect("SET", key, "stale", "TAGS", "1", "page:3");
-            }
+            String keys = tagEntries("page:3");
             assertThat(say(application, "FCALL replaced 1 k; EXISTS " + keys)).isEqualTo(":1 :20");
             assertThat(librariesThatToolsSee()).containsKey("replaced");
 
@@ -341,6 +335,60 @@ class TwoShardsTest {
         } finally {
             node.expect("FUNCTION", "DELETE", "replaced");
         }
+    }
+
+    @Test
+    void readsAreRepeatedBehindAScriptThatInvalidatesUnexpectedly() {
+        String keys = tagEntries("page:4");
+        String run = "EVALSHA "
+                + application
+                        .expect("SCRIPT", "LOAD", "redis.call(unpack(ARGV)) return 4")
+                        .text() + " 1 k ";
+        assertThat(say(application, run + "PING")).isEqualTo(":4");
+        assertThat(say(application, run + "PING; EXISTS " + keys)).isEqualTo(":4 :20");
+
+        assertThat(say(application, run + "INVALIDATE TAG page:4; EXISTS " + keys + "; SET later 1; GET later"))
+                .isEqualTo(":4 :0 +OK $1 1");
+    }
+
+    @Test
+    void aRepeatedReadDoesNotSeeALaterWrite() {
+        tagEntries("page:5");
+        String run = "EVALSHA "
+                + application
+                        .expect("SCRIPT", "LOAD", "redis.call(unpack(ARGV)) return 5")
+                        .text() + " 1 k ";
+        assertThat(say(application, run + "PING")).isEqualTo(":5");
+        String updates = IntStream.range(0, 20)
+                .mapToObj(i -> "; GET entry" + i + "; SET entry" + i + " later")
+                .collect(Collectors.joining());
+
+        assertThat(say(application, run + "INVALIDATE TAG page:5" + updates))
+                .contains("-ERR not executed: the read has overtaken an earlier script's INVALIDATE", "$-1")
+                .doesNotContain("stale", "later");
+    }
+
+    @Test
+    void aFunctionThatIsReplacedThroughAnotherProxyLeavesNoStaleRead() throws IOException {
+        String library = "#!lua name=elsewhere\nredis.register_function('elsewhere', function() %s return 1 end)";
+        RespConnection other = connect(cluster.port(1), SessionCluster.ADMIN_PASSWORD);
+        other.expect("FUNCTION", "LOAD", "REPLACE", library.formatted(""));
+        try {
+            String keys = tagEntries("page:6");
+            assertThat(say(application, "FCALL elsewhere 1 k; EXISTS " + keys)).isEqualTo(":1 :20");
+
+            other.expect("FUNCTION", "LOAD", "REPLACE", library.formatted("redis.call('invalidate', 'tag', 'page:6')"));
+            assertThat(say(application, "FCALL elsewhere 1 k; EXISTS " + keys)).isEqualTo(":1 :0");
+        } finally {
+            other.expect("FUNCTION", "DELETE", "elsewhere");
+        }
+    }
+
+    /** Stores 20 stale values with a tag, on both shards, and returns their keys. */
+    private String tagEntries(String tag) {
+        List<String> keys = IntStream.range(0, 20).mapToObj(i -> "entry" + i).toList();
+        keys.forEach(key -> application.expect("SET", key, "stale", "TAGS", "1", tag));
+        return String.join(" ", keys);
     }
 
     private static Map<String, String> librariesThatToolsSee() throws IOException {

@@ -132,6 +132,11 @@ public final class Client {
         isLentByProxy = true;
     }
 
+    /** Whether a proxy sends the requests of many clients on this connection. */
+    public boolean isSharedByProxy() {
+        return isSharedByProxy;
+    }
+
     public void sharedByProxy() {
         isSharedByProxy = true;
     }

@@ -40,7 +40,7 @@ public final class ProxyConnections {
 
     /** Whether a client is a proxy's connection, or a session that a proxy has opened. */
     public static boolean includes(Client client) {
-        return client.hosted() != null || client.states().find(PROMISED) != null;
+        return client.hosted() != null || client.isSharedByProxy();
     }
 
     /** Whether a connection is from a proxy of 1.2.0, which knows no placement rules. */
