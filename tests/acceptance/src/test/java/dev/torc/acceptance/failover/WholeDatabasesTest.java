@@ -198,6 +198,19 @@ class WholeDatabasesTest {
     }
 
     @Test
+    void waitInATransactionAcrossShardsCountsTheReplicasOfEarlierWrites() throws IOException {
+        try (RespConnection client = connect(proxy.port(), 0)) {
+            List<List<String>> transaction = List.of(
+                    List.of("MULTI"), List.of("DEL", "a", "b", "c", "d"), List.of("WAIT", "9", "0"), List.of("EXEC"));
+            for (int round = 0; round < 10; round++) {
+                client.expect("MSET", "a", "1", "b", "1", "c", "1", "d", "1");
+                assertThat(client.expect("WAIT", "1", "0").text()).isEqualTo("1");
+                assertThat(client.callAll(transaction).getLast().wire()).isEqualTo("*2\r\n:4\r\n:1\r\n");
+            }
+        }
+    }
+
+    @Test
     void commandsAndScriptsUseAnyKeysOfTheirDatabase() throws IOException {
         try (RespConnection client = connect(proxy.port(), 21);
                 RespConnection spread = connect(proxy.port(), 0)) {
