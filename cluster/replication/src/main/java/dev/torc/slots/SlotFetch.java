@@ -86,6 +86,7 @@ final class SlotFetch implements Runnable {
     private final Set<String> marks = new HashSet<>();
 
     private final SourcePatterns patterns = new SourcePatterns();
+    private final FetchedDatabases databases;
 
     private volatile boolean stopped;
     private volatile @Nullable Thread thread;
@@ -106,7 +107,6 @@ final class SlotFetch implements Runnable {
     private long madeUpTo = -1;
 
     private boolean held;
-    private int flushes;
     private @Nullable Changes last;
 
     /** Position in this server's journal after the changes of {@link #last}. */
@@ -118,6 +118,7 @@ final class SlotFetch implements Runnable {
         this.role = role;
         this.server = torc.state();
         this.keyspace = server.keyspace();
+        this.databases = new FetchedDatabases(keyspace);
         this.log = torc.persistence().newLoopLog();
         this.connector = connector;
         this.home = home;
@@ -206,7 +207,7 @@ final class SlotFetch implements Runnable {
     /** Returns the usable part of an interrupted copy, or null if there is none. */
     private @Nullable Rest rest() {
         RangeTarget there = target;
-        return there == null || !there.isResumable() || madeUpTo < 0 || keyspace.flushes() != flushes
+        return there == null || !there.isResumable() || madeUpTo < 0 || databases.haveLostKeys()
                 ? null
                 : new Rest(there.lastHashes().getFirst(), madeUpTo);
     }
@@ -275,7 +276,7 @@ final class SlotFetch implements Runnable {
             return;
         }
         target = null; // the last copy cannot go on, even if one of the next steps fails
-        flushes = keyspace.flushes();
+        databases.reset();
         marks.clear();
         patterns.clear();
         noteMarks(); // a replica that lags may have only a part of the copy when the slots become this shard's
@@ -303,12 +304,18 @@ final class SlotFetch implements Runnable {
         SlotWriter to = Objects.requireNonNull(writer);
         switch (change.effect()) {
             // Other slots on this server do not come from the source.
-            case FLUSH -> to.delete(what.slots(), (db, _, _) -> db == change.db());
+            case FLUSH -> {
+                to.delete(what.slots(), (db, _, _) -> db == change.db());
+                databases.flushedAtSource(keyspace.inner(change.db()));
+            }
             case SWAP -> throw new IllegalStateException("databases change places in no cluster");
             case NOTE -> note(change);
             // What clients have written here since has a higher number: all shards learn it before the reply.
             case INVALIDATE -> ChangeReplay.apply(keyspace, change, new Key(), nowMs);
-            default -> to.make(change, nowMs);
+            default -> {
+                databases.willChange(keyspace.inner(change.db()));
+                to.make(change, nowMs);
+            }
         }
     }
 
@@ -443,7 +450,7 @@ final class SlotFetch implements Runnable {
         home.hold(this);
         torc.awaitLoops(); // then all commands that saw the slots unfrozen have ended
         home.reached("target-held");
-        if (keyspace.flushes() != flushes) {
+        if (databases.haveLostKeys()) {
             held = false;
             home.release(this);
             throw new IOException("this server was emptied meanwhile, so the copy restarts");

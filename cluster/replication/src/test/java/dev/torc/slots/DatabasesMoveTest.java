@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Slots move in a cluster with several databases, spread ones and whole ones. */
 @Large
@@ -53,6 +55,30 @@ class DatabasesMoveTest {
 
             assertThat(keys(shards, 1, 0)).isZero();
             assertThat(keys(shards, 1, 1)).isEqualTo(KEYS);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, 1", "0, true, 1", "0, false, 2"})
+    void aFlushAtTheTargetRestartsTheCopyOnlyIfKeysAreMissing(int db, boolean isAtSourceToo, int copies)
+            throws IOException {
+        try (TwoShards shards = new TwoShards(directory, "cluster-databases 2");
+                TestClient source = shards.connect(0);
+                TestClient target = shards.connect(1)) {
+            fill(shards, 0);
+            String move = shards.begin(SlotSet.ALL, 1);
+            awaitTrue(() -> keys(shards, 1, 0) == KEYS);
+
+            target.ask("select " + db);
+            assertThat(target.ask("flushdb")).isEqualTo("+OK");
+            if (isAtSourceToo) {
+                source.ask("flushdb");
+                fill(shards, 0);
+            }
+            shards.sealInTheEnd(move, SlotSet.ALL, 1);
+
+            assertThat(keys(shards, 1, 0)).isEqualTo(KEYS);
+            assertThat(shards.copiesBegun(1)).isEqualTo(copies);
         }
     }
 

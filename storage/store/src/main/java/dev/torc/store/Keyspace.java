@@ -21,6 +21,7 @@ import dev.torc.store.prefixes.PrefixTotals;
 import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -84,6 +85,8 @@ public final class Keyspace {
     /** Written only with all partitions locked. */
     private volatile int flushes;
 
+    private final AtomicIntegerArray flushesByDatabase;
+
     /**
      * @param partitions number of partitions, a power of two from 16 to 1024
      * @param databases number of databases, at least 1
@@ -95,6 +98,7 @@ public final class Keyspace {
             throw new IllegalArgumentException("partitions, " + partitions + " (expected: a power of two, 16 to 1024)");
         }
         this.databases = databases;
+        this.flushesByDatabase = new AtomicIntegerArray(databases + 1);
         this.pages = pages;
         this.partitionBits = Integer.numberOfTrailingZeros(partitions);
         long seed = random.getAsLong();
@@ -370,6 +374,7 @@ public final class Keyspace {
             curve.flushed(db);
         }
         flushes = flushes + 1;
+        flushesByDatabase.incrementAndGet(db);
         if (compression instanceof Compression used && size() == 0) {
             used.flushedAll();
         }
@@ -566,6 +571,11 @@ public final class Keyspace {
     /** Returns how often a database was emptied. */
     public int flushes() {
         return flushes;
+    }
+
+    /** Returns how often one database was emptied. */
+    public int flushes(int db) {
+        return flushesByDatabase.get(db);
     }
 
     // ---- look-ups
