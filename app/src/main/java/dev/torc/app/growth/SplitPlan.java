@@ -99,7 +99,7 @@ public final class SplitPlan {
                 .filter(other -> isUnprefixed(cause) && isUnprefixed(other) && other.db() == cause.db())
                 .filter(other -> withoutPort(other.origin()).equals(withoutPort(cause.origin())));
         return cause.origin() + " " + problem
-                + "\nNothing was changed. If that client no longer does this, run: torc cluster combinations --forget "
+                + "\nNothing was changed. If no client does this any longer, run: torc cluster combinations --forget "
                 + Stream.concat(Stream.of(cause), alike)
                         .map(Combination::id)
                         .distinct()

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +56,9 @@ final class CrossSlot {
         if (!loop.placement().isCluster()) {
             return Errors.CROSS_SLOT.text();
         }
+        if (spec.name().equals("copy") && namesOtherDatabase(client, words)) { // which no rule can cover
+            return Errors.CROSS_SLOT.text() + " (expected: one hash tag). Use DUMP and RESTORE for other keys";
+        }
         Combination refused = combination(client, spec, words);
         if (all.shouldLog(refused.id(), loop.nowNs())) {
             LOG.warn("CROSSSLOT for {}. To keep its keys on one shard, run: {}", refused.origin(), refused.remedy());
@@ -63,6 +67,11 @@ final class CrossSlot {
             loop.later(REPORT_DELAY_NS, () -> all.tellNode(loop));
         }
         return Errors.CROSS_SLOT.text() + " (expected: one hash tag, or a placement rule). Run: " + refused.remedy();
+    }
+
+    private static boolean namesOtherDatabase(Client client, CommandWords words) {
+        String own = Integer.toString(client.state().database);
+        return IntStream.range(3, words.count() - 1).anyMatch(i -> words.is(i, "db") && !words.is(i + 1, own));
     }
 
     long count() {

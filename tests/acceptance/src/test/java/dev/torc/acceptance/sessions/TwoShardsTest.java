@@ -229,6 +229,15 @@ class TwoShardsTest {
     }
 
     @Test
+    void aCopyToAnotherDatabaseGetsAdviceThatWorks() {
+        assertThat(say(application, "COPY a b DB 3"))
+                .contains("CROSSSLOT", "one hash tag")
+                .doesNotContain("placement");
+        assertThat(say(application, "COPY a b DB 0")).endsWith("placement add --key a --key b");
+        assertThat(say(application, "SET {h}a 1; COPY {h}a {h}b DB 3")).isEqualTo("+OK :1");
+    }
+
+    @Test
     void aRuleForIdentifiersKeepsTheirKeysTogether() throws IOException {
         String rename = "RENAME 9f3a07c1.reply c0ffee00.reply";
         say(application, "SET 9f3a07c1.reply x");

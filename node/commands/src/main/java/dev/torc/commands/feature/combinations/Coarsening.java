@@ -131,7 +131,8 @@ public final class Coarsening {
             return false;
         }
         all.removeAll(largest);
-        all.add(largest.getLast()
+        Combination last = largest.getLast();
+        all.add((last.need().isOfCommand() ? last.ofSeveral() : last)
                 .with(
                         takesAllKeys
                                 ? List.of(NamePattern.ALL)

@@ -39,6 +39,11 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
         /** A client has done something that several shards refuse under any rule, such as FLUSHALL in a script. */
         ONLY_SHARD;
 
+        /** Whether the need comes from what a command does, whatever its keys are. */
+        boolean isOfCommand() {
+            return this == DATABASE || this == SEVERAL_DATABASES || this == ONLY_SHARD;
+        }
+
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -71,9 +76,22 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
 
     /** Returns a name that is the same on all nodes. */
     public String id() {
-        return "%08x"
-                .formatted(Objects.hash(
-                        db, need.word(), keys.stream().map(NamePattern::encoded).toList()));
+        List<String> names = keys.stream().map(NamePattern::encoded).toList();
+        return "%08x".formatted(Objects.hash(db, need.word(), names) + culprit().hashCode());
+    }
+
+    /**
+     * Tells apart the combinations that keys cannot, so that forgetting one keeps the others. It omits the client's
+     * address, which changes with each deployment.
+     */
+    private String culprit() {
+        int afterAddress = client.indexOf(' ');
+        return need.isOfCommand() ? command + (afterAddress < 0 ? "" : client.substring(afterAddress)) : "";
+    }
+
+    /** Returns the combination that stands for any number of commands and clients with this one's need. */
+    Combination ofSeveral() {
+        return new Combination(db, need, keys, "another command", "one of several clients");
     }
 
     /** Returns the command that adds a rule for these keys. */
@@ -94,7 +112,7 @@ public record Combination(int db, Need need, List<NamePattern> keys, String comm
     }
 
     boolean isLike(Combination other) {
-        return db == other.db && need == other.need;
+        return db == other.db && need == other.need && culprit().equals(other.culprit());
     }
 
     /** Whether the other combination says nothing that this one does not. */

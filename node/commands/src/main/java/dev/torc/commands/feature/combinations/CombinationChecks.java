@@ -169,7 +169,9 @@ public final class CombinationChecks {
         if (call.client().transaction() != null) {
             return; // it is only being queued, and may run in another database
         }
-        observeOtherDatabase();
+        if (observeOtherDatabase()) {
+            return;
+        }
         KeyPositions keys = call.keys();
         if (keys.count() > 1 || (keys.count() == 1 && spec.mayTouchUnnamedKeys())) {
             used.clear();
@@ -177,8 +179,12 @@ public final class CombinationChecks {
         }
     }
 
-    /** Records the key that MOVE or COPY gives to another database, in both databases. */
-    private void observeOtherDatabase() {
+    /**
+     * Records the key that MOVE or COPY gives to another database, in both databases.
+     *
+     * @return whether no rule can help the command, so that its keys need none
+     */
+    private boolean observeOtherDatabase() {
         boolean isCopy = call.spec().name().equals("copy");
         int at = call.spec().name().equals("move") ? 2 : 0;
         for (int i = 3; isCopy && i + 1 < call.count(); i++) {
@@ -189,13 +195,18 @@ public final class CombinationChecks {
                 || db >= call.server().databases()
                 || db == call.db()
                 || call.server().areApart(call.db(), (int) db)) {
-            return;
+            return false;
+        }
+        used.clear();
+        if (isCopy && Hasher.slot(call.hash(1)) != Hasher.slot(call.hash(2))) {
+            record(Need.ONLY_SHARD, "copy to another slot and database");
+            return true;
         }
         int key = isCopy ? 2 : 1;
-        used.clear();
         used.addKeyAndTag(call.address(key), call.length(key));
         record(call.db(), Need.NO_RULE, call.spec().fullName());
         record((int) db, Need.NO_RULE, call.spec().fullName());
+        return false;
     }
 
     private void observeSession(CommandSpec spec) {
@@ -311,7 +322,9 @@ public final class CombinationChecks {
     }
 
     private void observeInScript() {
-        observeOtherDatabase();
+        if (observeOtherDatabase()) {
+            return;
+        }
         used.clear();
         if (call.db() != scriptDb) {
             record(Need.SEVERAL_DATABASES);
@@ -364,11 +377,16 @@ public final class CombinationChecks {
     }
 
     private boolean record(int db, Need need, String cause) {
-        boolean isNew = !used.areKnown(combinations.table(), db, need);
-        if (isNew) {
-            combinations.add(used.toCombination(db, need, command(cause), call.client()));
+        CombinationTable table = combinations.table();
+        if (!need.isOfCommand() && used.areKnown(table, db, need)) {
+            return false;
         }
-        return isNew;
+        Combination seen = used.toCombination(db, need, command(cause), call.client());
+        Combination added = need.isOfCommand() ? table.toAdd(seen) : seen;
+        if (added != null) {
+            combinations.add(added);
+        }
+        return added != null;
     }
 
     /** Describes the command, such as {@code BRPOP} or {@code HSET in EVALSHA 1f3c...}. */

@@ -24,6 +24,9 @@ final class CombinationTable {
     /** Further frequent transactions are ignored, because they work without a rule. */
     static final int MAX_FOR_SPEED = 24;
 
+    /** How many commands and clients are named for a need that has no keys, per database. */
+    static final int MAX_CULPRITS = 8;
+
     private static final int MAX_DATABASES = 1 << 16;
 
     static final CombinationTable EMPTY = new CombinationTable(List.of());
@@ -114,6 +117,16 @@ final class CombinationTable {
     CombinationTable without(String id) {
         return new CombinationTable(
                 combinations.stream().filter(each -> !each.id().equals(id)).toList());
+    }
+
+    /** Returns what to add for a combination whose need has no keys, or null if the table has it. */
+    @Nullable Combination toAdd(Combination seen) {
+        List<Combination> named = combinations.stream()
+                .filter(each -> each.db() == seen.db() && each.need() == seen.need())
+                .toList();
+        boolean isNamed = named.stream().anyMatch(seen::isLike);
+        Combination entry = isNamed || named.size() < MAX_CULPRITS ? seen : seen.ofSeveral();
+        return named.stream().anyMatch(entry::isLike) ? null : entry;
     }
 
     boolean hasRoomForSpeed() {

@@ -155,7 +155,11 @@ public record NamePattern(Kind kind, String text) implements Comparable<NamePatt
             return "--identifiers";
         }
         boolean isAmbiguous = text.startsWith("-") || text.startsWith("@"); // an option, or an argument file
-        return (kind == Kind.KEY ? "--key" : "--prefix") + (isAmbiguous ? "=" : " ") + quoted();
+        String word = isAmbiguous
+                ? "'\\x%02x".formatted((int) text.charAt(0))
+                        + quote(text.substring(1)).substring(1)
+                : quoted();
+        return (kind == Kind.KEY ? "--key " : "--prefix ") + word;
     }
 
     private String quoted() {

@@ -111,6 +111,42 @@ class CombinationsTest {
     }
 
     @Test
+    void aCopyToAnotherSlotAndDatabaseGetsNoUselessRule() {
+        node.server().settings().load("cluster-databases 3", _ -> "", _ -> true);
+        run("COPY a b DB 2");
+        assertThat(seen(node)).containsExactly("ONLY_SHARD [all keys]");
+    }
+
+    @Test
+    void forgettingOneObstacleKeepsThoseOfOtherCommandsAndClients() {
+        String flush = "EVAL redis.call('FLUSHALL') 1 a";
+        run("CLIENT SETNAME by-hand; " + flush + "; " + flush + "; EVAL redis.call('SPUBLISH','news',1) 1 a");
+        run("CLIENT SETNAME nightly; " + flush);
+        Combinations.of(node.server()).sync();
+
+        node.run("TORC", "COMBINATIONS", "FORGET", list(node).getFirst().id());
+
+        assertThat(list(node))
+                .map(each -> each.origin().replaceFirst("addr=\\S+ ", ""))
+                .containsExactly("SPUBLISH in EVAL from name=by-hand", "FLUSHALL in EVAL from name=nightly");
+    }
+
+    @Test
+    void obstaclesBeyondTheLimitShareOneEntry() {
+        for (int i = 0; i < 3 * CombinationTable.MAX_CULPRITS; i++) {
+            run("CLIENT SETNAME worker" + i + "; EVAL redis.call('KEYS','*') 1 a");
+        }
+        assertThat(list(node)).hasSize(CombinationTable.MAX_CULPRITS + 1);
+        assertThat(list(node).getLast().origin()).isEqualTo("another command from one of several clients");
+    }
+
+    @Test
+    void aNameThatLooksLikeAnOptionIsEscaped() {
+        run("RENAME --force @file");
+        assertThat(list(node).getFirst().remedy()).endsWith(" --key '\\x2d-force' --key '\\x40file'");
+    }
+
+    @Test
     void namesWithoutAPrefixHideNoOtherCombination() {
         run("RENAME nightly:tmp nightly:report; RENAME V1StGXR8_Z5jdHi6B-myT done; RENAME a b");
         assertThat(seen(node)).contains("ONE_SHARD [names without a prefix, done]");
