@@ -40,13 +40,18 @@ public final class MachineProblems {
     /** Marks a cluster as at risk while it has fewer managers, proxies or replicas than its machines should run. */
     ClusterReport amend(ClusterReport report, List<String> problems) {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
+        // The replicas that are missing then are in the shards that are about to be removed.
+        boolean isShrinking = report.size() instanceof Size size
+                && size.state() == Size.State.WANTED
+                && report.topology().shards().size() > size.shards();
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
         return lacksManagers
                         || problems.stream()
                                 .anyMatch(problem -> problem.startsWith(NOT_SERVING) || problem.startsWith(RIVALS))
-                        || report.topology().shards().stream()
-                                .anyMatch(shard -> shard.replicas().size() < wanted)
+                        || !isShrinking
+                                && report.topology().shards().stream()
+                                        .anyMatch(shard -> shard.replicas().size() < wanted)
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))
                 : report;
     }

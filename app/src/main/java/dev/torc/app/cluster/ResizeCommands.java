@@ -128,7 +128,7 @@ final class ResizeCommands {
                     "Create a shard from spare nodes, and migrate its share of the slots. Clients see only redirects.",
             footer = {
                 "",
-                "Start the new nodes first: torc server --cluster-managers ...",
+                "Start the new nodes first, with 'torc up' or: torc server --cluster-managers ...",
                 "During a migration, this command only shows the progress."
             })
     static final class AddShard extends Moving {

@@ -48,6 +48,8 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
             "LATENCY",
             "MONITOR",
             "SLAVEOF",
+            "CLUSTERSCAN",
+            "FT._LIST",
             "TORC",
             "ENTRY");
 

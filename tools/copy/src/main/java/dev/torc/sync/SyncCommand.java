@@ -114,7 +114,8 @@ public final class SyncCommand extends TerminalCommand {
             paramLabel = "REASON",
             split = ",",
             description = "let --switch and --once succeed although something was not copied: types, refused, evicted,"
-                    + " field-ttls, attributes, idempotent-ids, functions, placement-rules, commands")
+                    + " field-ttls, attributes, idempotent-ids, functions, shield-rules, placement-rules, indexes,"
+                    + " commands")
     private Set<Loss> accepted = EnumSet.noneOf(Loss.class);
 
     @Option(

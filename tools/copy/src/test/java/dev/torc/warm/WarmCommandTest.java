@@ -195,6 +195,6 @@ class WarmCommandTest {
         Node to = servers.start();
         assertThat(execute(new StringWriter(), "--from", "127.0.0.1:1", "--to", address(to)))
                 .isEqualTo(CommandLine.ExitCode.SOFTWARE);
-        assertThat(errors.toString()).contains("127.0.0.1:1: Connection refused");
+        assertThat(errors.toString()).contains("127.0.0.1:1: Connection refused. Check that this server");
     }
 }

@@ -77,7 +77,10 @@ public final class Terminal {
     /** Prints why the command failed. */
     public void fail(String message) {
         PrintWriter err = command.commandLine().getErr();
-        err.println(command.qualifiedName() + ": " + VisibleText.ofLines(message));
+        String advice = message.endsWith(": Connection refused")
+                ? ". Check that this server is running; 'torc cluster status' shows a cluster's nodes"
+                : "";
+        err.println(command.qualifiedName() + ": " + VisibleText.ofLines(message) + advice);
         err.flush();
     }
 

@@ -128,7 +128,8 @@ public final class Resizing {
             throw new IllegalArgumentException("this needs " + Plural.of(needed, "spare node") + " ("
                     + Plural.of(shards, "shard") + " with " + Plural.of(replicas, "replica") + "), and there "
                     + (spares.size() == 1 ? "is 1" : "are " + spares.size())
-                    + ". Start more: torc server --cluster-managers ..." + drained(topology));
+                    + ". Start more with 'torc up' on further machines, or with: torc server --cluster-managers ..."
+                    + drained(topology));
         }
         List<NewShard> added = new ArrayList<>();
         // A removed shard may have had the same name. The topology's epoch has grown since, so the new epoch is higher.
