@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class StatusTextTest {
     private static final Node A = new Node("a", 1, "10.0.0.1", 6379, 0, "", "");
@@ -65,6 +68,25 @@ class StatusTextTest {
 
         assertThat(health(healthyBut(List.of())).advice()).isEmpty();
         assertThat(health(healthyBut(List.of())).metrics()).contains("state=\"ok\"} 1", "torc_cluster_redundant 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, WANTED, false", "1, ENDED, true", "2, WANTED, true"})
+    void replicasAreNotMissingWhileTheirShardIsBeingRemoved(int shards, Size.State state, boolean areMissing) {
+        Topology topology = Topology.EMPTY
+                .withNodes(List.of(A, B))
+                .with(
+                        List.of(
+                                new Shard("shard-1", 1, 4, "a", List.of(), Shard.State.SERVED),
+                                new Shard("shard-2", 1, 4, "b", List.of(), Shard.State.SERVED)),
+                        new int[Topology.SLOTS]);
+        Size size = new Size(shards, 1, Size.ALL_NODES, 0, state);
+        ClusterReport report =
+                new ClusterReport(topology, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, size, Lineage.NONE);
+        MachineProblems problems = CommandLine.populateCommand(new MachineProblems(), "--default-replicas=2");
+
+        assertThat(problems.amend(report, List.of()).findings(Finding.Kind.UNUSED_MACHINES))
+                .hasSize(areMissing ? 1 : 0);
     }
 
     @Test
