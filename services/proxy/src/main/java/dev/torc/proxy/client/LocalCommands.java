@@ -45,7 +45,7 @@ final class LocalCommands {
             case "ping", "echo" -> client.answer(echo(spec, words));
             case "hello" -> mayLogIn(client, words) && client.answer(Logins.hello(client, words));
             case "auth" -> mayLogIn(client, words) && client.answer(Logins.auth(client, words));
-            case "reset" -> maySwitch(client) && client.answer(reset(client));
+            case "reset" -> maySwitch(client) && client.subscriptions().endForReset() && client.answer(reset(client));
             case "client" -> ClientCommand.run(client, words);
             case "slowlog", "commandlog" -> client.answer(ProxyCall.run(client, words, ProxySlowLog::run));
             case "info" -> new InfoText(loop).answer(client, words);

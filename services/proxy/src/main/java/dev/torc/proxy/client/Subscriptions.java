@@ -56,6 +56,9 @@ final class Subscriptions {
 
     private boolean subscribes;
 
+    /** Whether that command is RESET, which gets no confirmations. */
+    private boolean resets;
+
     /** Subscriptions that the nodes may not have as they must. */
     private final Set<Subscription> unsettled = new LinkedHashSet<>();
 
@@ -149,6 +152,22 @@ final class Subscriptions {
         doubt(List.copyOf(changing));
     }
 
+    /**
+     * Unsubscribes for RESET. Returns false until the nodes have confirmed that, because PUBLISH could otherwise count
+     * the client after its reply.
+     */
+    boolean endForReset() {
+        if (confirmed.isEmpty()) {
+            return true;
+        }
+        resets = true;
+        subscribes = false;
+        changing.addAll(confirmed);
+        client.waitForNode();
+        doubt(List.copyOf(changing));
+        return false;
+    }
+
     private FairShare.Claim claim() {
         if (claim == null) {
             claim = loop.proxy().budgets().ofSubscriptions(client);
@@ -219,7 +238,9 @@ final class Subscriptions {
             if (subscribes ? confirmed.add(next) : confirmed.remove(next)) {
                 recount(next, subscribes ? 1 : -1);
             }
-            tell(next.kind(), next.name());
+            if (!resets) {
+                tell(next.kind(), next.name());
+            }
             if (changing.isEmpty()) {
                 claim().keep(confirmedBytes);
                 client.nodeIsReady();
@@ -250,7 +271,10 @@ final class Subscriptions {
     }
 
     private void giveUp(Subscription subscription, String error) {
-        if (confirmed.contains(subscription)) {
+        if (resets) { // which needs no permission to unsubscribe
+            close();
+            client.nodeIsReady();
+        } else if (confirmed.contains(subscription)) {
             client.breakOff("a subscription could not follow the cluster: " + error);
         } else if (changing.contains(subscription)) {
             changing.clear();
@@ -293,6 +317,7 @@ final class Subscriptions {
         if (claim != null) {
             claim.keep(0);
         }
+        resets = false;
         confirmed.clear();
         changing.clear();
         unsettled.clear();

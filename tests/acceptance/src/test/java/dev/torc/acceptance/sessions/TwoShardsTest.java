@@ -229,6 +229,29 @@ class TwoShardsTest {
     }
 
     @Test
+    void resetEndsSubscriptionsBeforeItsReply() {
+        String logIn = "AUTH " + SessionCluster.APPLICATION_PASSWORD;
+        for (int round = 0; round < 50; round++) {
+            say(application, "SUBSCRIBE left; PSUBSCRIBE le*; SSUBSCRIBE left");
+            assertThat(say(application, "RESET; " + logIn + "; PUBLISH left x; SPUBLISH left x"))
+                    .isEqualTo("+RESET +OK :0 :0");
+        }
+    }
+
+    @Test
+    void resetNeedsNoPermissionToUnsubscribe() throws IOException {
+        RespConnection admin = administrator();
+        say(admin, "ACL SETUSER listener on >word &* +subscribe +ping");
+        try {
+            application.expect("AUTH", "listener", "word");
+            say(application, "SUBSCRIBE left");
+            assertThat(say(application, "RESET; GET k")).startsWith("+RESET -NOAUTH");
+        } finally {
+            say(admin, "ACL DELUSER listener");
+        }
+    }
+
+    @Test
     void aCopyToAnotherDatabaseGetsAdviceThatWorks() {
         assertThat(say(application, "COPY a b DB 3"))
                 .contains("CROSSSLOT", "one hash tag")
