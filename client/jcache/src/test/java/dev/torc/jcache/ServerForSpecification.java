@@ -18,6 +18,8 @@ public final class ServerForSpecification implements LauncherSessionListener {
         // The defaults are too short for a busy machine.
         System.setProperty("torc.jcache.timeout-ms", "60000");
         System.setProperty("torc.jcache.connect-timeout-ms", "60000");
+        // By default the kit's servers listen on a public address, and any connection to them fails the current test.
+        System.setProperty("org.jsr107.tck.support.server.address", "127.0.0.1");
         // The tests ask here what unwrap is to return.
         System.setProperty("javax.cache.Cache", TorcCache.class.getName());
         System.setProperty("javax.cache.Cache.Entry", Pair.class.getName());
