@@ -36,6 +36,23 @@ class DeferredRepliesTest {
     }
 
     @Test
+    void aTrackingClientsReadsWaitForEveryScriptBecauseTheyCannotBeRepeated() {
+        cluster.place(1, 2);
+        writer.say("FCALL f 1 b");
+        cluster.asked("FCALL f 1 b").send(":1\r\n");
+        reader.say("HELLO 3");
+        reader.say("CLIENT TRACKING ON");
+        reader.replies();
+        pipeline(reader);
+
+        reader.say("FCALL f 1 b");
+        reader.say("GET a");
+        cluster.asked("FCALL f 1 b").send(":1\r\n");
+        cluster.asked("GET a").send("_\r\n");
+        assertThat(reader.replies()).isEqualTo(":1 _ ");
+    }
+
+    @Test
     void otherClientsOvertakeADeferredReplyButItsOwnClientDoesNot() {
         pipeline(writer);
         Peer node = deferIncrement();

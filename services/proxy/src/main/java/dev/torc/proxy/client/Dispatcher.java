@@ -443,9 +443,11 @@ final class Dispatcher {
         if (loop.placement().connected().size() <= 1) {
             return false;
         }
-        long script = InvalidatingScripts.idOf(words);
-        request.script = client.tracking().isOn() ? InvalidatingScripts.NONE : script;
-        return loop.proxy().invalidatingScripts().mayInvalidate(script);
+        if (client.tracking().isOn()) {
+            return true; // its own connections do not reveal an invalidation, so no read could be repeated
+        }
+        request.script = InvalidatingScripts.idOf(words);
+        return loop.proxy().invalidatingScripts().mayInvalidate(request.script);
     }
 
     /** Whether the proxy's own copy of a value may answer a client. If not, the nodes serve it. */
