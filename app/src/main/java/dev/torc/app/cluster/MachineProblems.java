@@ -40,18 +40,19 @@ public final class MachineProblems {
     /** Marks a cluster as at risk while it has fewer managers, proxies or replicas than its machines should run. */
     ClusterReport amend(ClusterReport report, List<String> problems) {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
-        // The replicas that are missing then are in the shards that are about to be removed.
-        boolean isShrinking = report.size() instanceof Size size
-                && size.state() == Size.State.WANTED
-                && report.topology().shards().size() > size.shards();
+        // Shards that a resize is about to remove may have given up their replicas.
+        int leaving = report.size() instanceof Size size && size.state() == Size.State.WANTED
+                ? Math.max(0, report.topology().shards().size() - size.shards())
+                : 0;
+        long lacking = report.topology().shards().stream()
+                .filter(shard -> shard.replicas().size() < wanted)
+                .count();
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
         return lacksManagers
                         || problems.stream()
                                 .anyMatch(problem -> problem.startsWith(NOT_SERVING) || problem.startsWith(RIVALS))
-                        || !isShrinking
-                                && report.topology().shards().stream()
-                                        .anyMatch(shard -> shard.replicas().size() < wanted)
+                        || lacking > leaving
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))
                 : report;
     }

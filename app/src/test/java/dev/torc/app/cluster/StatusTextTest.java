@@ -71,13 +71,15 @@ class StatusTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, WANTED, false", "1, ENDED, true", "2, WANTED, true"})
-    void replicasAreNotMissingWhileTheirShardIsBeingRemoved(int shards, Size.State state, boolean areMissing) {
+    @CsvSource({"1, WANTED, 1, false", "1, WANTED, 0, true", "1, ENDED, 1, true", "2, WANTED, 1, true"})
+    void replicasAreNotMissingWhileTheirShardIsBeingRemoved(
+            int shards, Size.State state, int replicasOfFirst, boolean areMissing) {
+        List<String> replicas = List.of("c").subList(0, replicasOfFirst);
         Topology topology = Topology.EMPTY
-                .withNodes(List.of(A, B))
+                .withNodes(List.of(A, B, new Node("c", 1, "10.0.0.3", 6379, 0, "", "")))
                 .with(
                         List.of(
-                                new Shard("shard-1", 1, 4, "a", List.of(), Shard.State.SERVED),
+                                new Shard("shard-1", 1, 4, "a", replicas, Shard.State.SERVED),
                                 new Shard("shard-2", 1, 4, "b", List.of(), Shard.State.SERVED)),
                         new int[Topology.SLOTS]);
         Size size = new Size(shards, 1, Size.ALL_NODES, 0, state);
