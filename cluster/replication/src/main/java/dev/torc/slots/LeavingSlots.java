@@ -266,7 +266,7 @@ public final class LeavingSlots implements SlotLinks {
             return;
         }
         draining.put(move, slots);
-        if (!watches.close()) {
+        if (!watches.close(move, slots)) {
             later.after(WATCH_POLL_NS, () -> holdIfDraining(move));
             return;
         }

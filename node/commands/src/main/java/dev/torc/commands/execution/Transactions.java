@@ -166,6 +166,7 @@ public final class Transactions {
             return;
         }
         for (int i = 1; i < call.count(); i++) {
+            watched.addHome(call.home(i));
             Key key = call.key(i);
             if (!watched.add(call.partition(key), call.db(), key.hash(), call.bytes(i), call.nowMs())) {
                 call.reply().error(Errors.TOO_MANY_WATCHED);

@@ -16,6 +16,7 @@ import dev.torc.commands.feature.crossshard.TransactionRecovery;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.store.hashing.Homes;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
 import java.util.Arrays;
@@ -203,16 +204,41 @@ class CrossShardCommandsTest {
         WatchGate gate = WatchGate.of(commands.server());
         say(proxy, "WATCH b");
 
-        assertThat(gate.close()).isFalse();
+        assertThat(gate.close("move", SlotSet.NONE)).isFalse();
         assertThat(say(other, "WATCH c")).isEmpty();
         assertThat(say(proxy, "WATCH {b}x; MULTI; SET b 1; EXEC")).isEqualTo("*1\r\n+OK\r\n");
-        assertThat(gate.close()).isTrue();
+        assertThat(gate.close("move", SlotSet.NONE)).isTrue();
 
         gate.reopen();
         assertThat(wasWoken(other)).isTrue();
         assertThat(say(other, "WATCH c")).isEqualTo(OK);
         commands.advance(500);
-        assertThat(gate.close()).as("an idle watch delays nothing").isTrue();
+        assertThat(gate.close("move", SlotSet.range(3300, 3300)))
+                .as("an idle watch on other slots delays nothing")
+                .isTrue();
+    }
+
+    @Test
+    void aMigrationWaitsTenSecondsForAWatchOnItsSlots() {
+        WatchGate gate = WatchGate.of(commands.server());
+        say(proxy, "WATCH b");
+
+        commands.advance(9_000);
+        assertThat(gate.close("move", SlotSet.range(3300, 3300))).isFalse();
+        commands.advance(1_000);
+        assertThat(gate.close("move", SlotSet.range(3300, 3300))).isTrue();
+    }
+
+    @Test
+    void overlappingSlowWatchesDelayAMigrationByHalfAMinute() {
+        WatchGate gate = WatchGate.of(commands.server());
+        for (int seconds = 0; seconds <= 30; seconds += 5) {
+            say(proxy, "UNWATCH; WATCH b");
+            commands.advance(5_000);
+            assertThat(gate.close("move", SlotSet.ALL)).isEqualTo(seconds == 30);
+            gate.reopen();
+        }
+        assertThat(gate.close("next", SlotSet.ALL)).isFalse();
     }
 
     @Test
