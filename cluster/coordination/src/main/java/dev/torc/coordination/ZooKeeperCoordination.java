@@ -165,6 +165,11 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
                                 null));
     }
 
+    /** Makes later reads see every change that was committed before this call, if the leader can be reached. */
+    public void catchUp(Runnable then) {
+        request(1, _ -> then.run(), current -> current.client().sync(root, (_, _, _) -> answer(1, then), null));
+    }
+
     @Override
     public void version(String path, VersionReply reply) {
         String node = at(path);

@@ -90,6 +90,7 @@ class Client implements ConnectionHandler {
     private boolean knowsUsers;
 
     private @Nullable ShardCheck shardCheck;
+    private @Nullable AllKeysCommand allKeys;
 
     private final RateLimit rate = new RateLimit(0);
 
@@ -447,6 +448,7 @@ class Client implements ConnectionHandler {
         if (taken) {
             state.replies = state.replies.next();
             forgetUsers();
+            endAllKeys();
         }
         queue.mute(false);
         return taken;
@@ -520,6 +522,27 @@ class Client implements ConnectionHandler {
             shardCheck = new ShardCheck(loop, this);
         }
         return shardCheck.result();
+    }
+
+    /** Returns the state of the current command, which concerns all keys of a cluster. */
+    AllKeysCommand allKeys() {
+        if (allKeys == null) {
+            allKeys = new AllKeysCommand(this);
+        }
+        return allKeys;
+    }
+
+    /** Whether the shards have already been sent the current command. */
+    boolean hasBegunAllKeys() {
+        return allKeys != null;
+    }
+
+    /** Called when a command has been answered, in whatever way. */
+    void endAllKeys() {
+        if (allKeys != null) {
+            allKeys.release();
+            allKeys = null;
+        }
     }
 
     /** Called after each attempt to run a command, because a check is valid for only one. */
@@ -638,6 +661,7 @@ class Client implements ConnectionHandler {
     public void closed() {
         broken = true;
         queue.close();
+        endAllKeys();
         transaction.discard();
         subscriptions.close();
         tracking.close();

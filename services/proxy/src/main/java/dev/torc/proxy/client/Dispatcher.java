@@ -173,7 +173,7 @@ final class Dispatcher {
             client.waitForPause();
             return false;
         }
-        if (needsShardCheck(spec, route)) {
+        if (needsShardCheck(spec, route) && !client.hasBegunAllKeys()) {
             ShardCheck.Result shards = client.checkShards();
             if (shards == ShardCheck.Result.PENDING) {
                 return false;

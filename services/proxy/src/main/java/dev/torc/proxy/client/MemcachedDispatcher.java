@@ -10,6 +10,7 @@ import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.tenant.Tenant;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Decides what becomes of a request in memcached's protocol. The proxy answers those about the server or the
@@ -43,6 +44,9 @@ final class MemcachedDispatcher {
     boolean dispatch(MemcachedClient client, Outcome outcome) {
         boolean taken = attempt(client, outcome);
         client.forgetShardCheck();
+        if (taken) {
+            client.endAllKeys();
+        }
         return taken;
     }
 
@@ -161,9 +165,12 @@ final class MemcachedDispatcher {
             say(client, "SERVER_ERROR flush_all with a delay is not served by the proxy");
             return true;
         }
-        ShardCheck.Result shards = client.checkShards();
+        ShardCheck.Result shards = client.hasBegunAllKeys() ? ShardCheck.Result.CONFIRMED : client.checkShards();
+        if (shards == ShardCheck.Result.CONFIRMED && loop.placement().isCluster()) {
+            return client.allKeys().advance(false, kept -> translator.sendFlush(loop.placement(), client, kept));
+        }
         if (shards == ShardCheck.Result.CONFIRMED) {
-            translator.sendFlush(loop.placement(), client);
+            translator.sendFlush(loop.placement(), client, UnaryOperator.identity());
         } else if (shards == ShardCheck.Result.FAILED) {
             say(client, "SERVER_ERROR " + ShardCheck.FAILURE);
         }

@@ -261,6 +261,13 @@ final class RequestQueue {
         finish(request, reply);
     }
 
+    /** Appends a reply that the proxy has assembled. */
+    void answer(long address, int length) {
+        ClientRequest request = new ClientRequest(this);
+        add(request);
+        finish(request, address, length);
+    }
+
     /**
      * Keeps the place of a reply of the proxy's own, and lets the client's next commands wait for it. The result takes
      * the reply, on any thread.

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.protocol.reply.BufferPool;
@@ -64,7 +65,17 @@ final class Splitter {
 
     /** Sends a command to every shard. */
     boolean toAll(Client client, CommandSpec spec, CommandWords words) {
-        return toAll(client, spec, words, words.count(), parts -> Merges.of(spec, pool, parts));
+        IntFunction<Merge> merges = parts -> Merges.of(spec, pool, parts);
+        boolean listsKeys = spec.name().equals("keys");
+        if ((listsKeys || spec.isWrite() && spec.in(AclCategory.KEYSPACE))
+                && loop.placement().isCluster()
+                && !loop.placement().shards().isEmpty()) {
+            return client.allKeys()
+                    .advance(
+                            listsKeys,
+                            kept -> toAll(client, spec, words, words.count(), parts -> kept.apply(merges.apply(parts))));
+        }
+        return toAll(client, spec, words, words.count(), merges);
     }
 
     /** Sends REGION FRESH or REGION WAIT. Returns false if the command must first wait for earlier replies. */

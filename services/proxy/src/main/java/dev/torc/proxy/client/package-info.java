@@ -20,7 +20,7 @@
  *   uses    connection routing transactions pubsub tracking memcached sessions statistics
  *
  * connection: reads a client's requests and sends its replies, within its limits
- *   shared  Client ClientState ClientActivity OversizedRequest ShardCheck
+ *   shared  Client ClientState ClientActivity OversizedRequest ShardCheck AllKeysCommand
  *   uses    loop routing requests transactions pubsub tracking
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it

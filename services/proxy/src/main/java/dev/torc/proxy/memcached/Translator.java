@@ -10,6 +10,7 @@ import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +98,9 @@ public final class Translator {
     }
 
     /** Sends flush_all to every shard. Torc's nodes get no delay. */
-    public void sendFlush(Placement placement, Sender to) {
+    public void sendFlush(Placement placement, Sender to, UnaryOperator<Merge> wrap) {
         List<Shard> shards = placement.shards();
-        Merge reply = MemcachedReply.ofFlush(shards.size(), request.noReply());
+        Merge reply = wrap.apply(MemcachedReply.ofFlush(shards.size(), request.noReply()));
         for (Shard shard : shards) {
             if (placement.isMemcached()) {
                 MemcachedText.writeFlush(request, encoder);

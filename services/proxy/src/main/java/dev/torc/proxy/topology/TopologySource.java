@@ -9,7 +9,7 @@ public interface TopologySource extends AutoCloseable {
     void suspect();
 
     /**
-     * Makes a source that polls do so now, and pass on any change.
+     * Asks for the current topology now, and passes on any change.
      *
      * @param then is told, on any thread, whether a node has answered
      */

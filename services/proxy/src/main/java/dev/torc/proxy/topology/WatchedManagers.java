@@ -15,6 +15,7 @@ import dev.torc.topology.Topology.SlotRange;
 import dev.torc.topology.TopologyFormat;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,6 +30,7 @@ public final class WatchedManagers implements TopologySource {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedManagers.class);
 
     private static final long FIRST_MS = 5_000;
+    private static final long REFRESH_MS = 500;
 
     /**
      * Up to this many shards, the first has all subscribers, so PUBLISH counts them all. More shards share the load.
@@ -48,6 +50,7 @@ public final class WatchedManagers implements TopologySource {
     private volatile Placement placement = ClusterPlacement.of(List.of());
     private volatile Runnable onHealth = () -> {};
     private volatile Topology known = Topology.EMPTY;
+    private volatile int knownVersion = -1;
     private volatile FailedNodes failed = FailedNodes.NONE;
     private volatile long nodeTimeoutMs = SharedSettings.DEFAULT_TIMEOUT_MILLIS;
 
@@ -126,6 +129,7 @@ public final class WatchedManagers implements TopologySource {
         }
         try {
             known = TopologyFormat.decode(value.value());
+            knownVersion = value.version();
             known.nodes()
                     .forEach(node -> NodeAddress.of(node.host(), port(node)).markManaged());
             Placement now = placement(known);
@@ -196,6 +200,23 @@ public final class WatchedManagers implements TopologySource {
 
     @Override
     public void suspect() {} // nothing to ask for: the managers report each change
+
+    /** A notice may arrive after a node has acted on its change. Without managers, the known topology counts. */
+    @Override
+    public void refresh(Consumer<Boolean> then) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        var _ = done.completeOnTimeout(true, REFRESH_MS, TimeUnit.MILLISECONDS).thenAccept(then);
+        coordination.catchUp(() -> tree.version(Paths.TOPOLOGY, (outcome, version) -> {
+            if (outcome != Outcome.DONE || version == knownVersion) {
+                done.complete(true);
+            } else {
+                tree.read(Paths.TOPOLOGY, (read, value) -> {
+                    answered(read, value);
+                    done.complete(true);
+                });
+            }
+        }));
+    }
 
     @Override
     public Placement first() {
