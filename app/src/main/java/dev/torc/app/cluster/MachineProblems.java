@@ -40,12 +40,13 @@ public final class MachineProblems {
     /** Marks a cluster as at risk while it has fewer managers, proxies or replicas than its machines should run. */
     ClusterReport amend(ClusterReport report, List<String> problems) {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
-        // Shards that a resize is about to remove may have given up their replicas.
+        // During a shrink, shards that leave may have given up their replicas, and the others await those machines.
         int leaving = report.size() instanceof Size size && size.state() == Size.State.WANTED
                 ? Math.max(0, report.topology().shards().size() - size.shards())
                 : 0;
+        int needed = leaving > 0 ? Math.min(wanted, 1) : wanted;
         long lacking = report.topology().shards().stream()
-                .filter(shard -> shard.replicas().size() < wanted)
+                .filter(shard -> shard.replicas().size() < needed)
                 .count();
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();

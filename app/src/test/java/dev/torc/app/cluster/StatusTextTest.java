@@ -82,7 +82,7 @@ class StatusTextTest {
                                 new Shard("shard-1", 1, 4, "a", replicas, Shard.State.SERVED),
                                 new Shard("shard-2", 1, 4, "b", List.of(), Shard.State.SERVED)),
                         new int[Topology.SLOTS]);
-        Size size = new Size(shards, 1, Size.ALL_NODES, 0, state);
+        Size size = new Size(shards, 2, Size.ALL_NODES, 0, state);
         ClusterReport report =
                 new ClusterReport(topology, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, size, Lineage.NONE);
         MachineProblems problems = CommandLine.populateCommand(new MachineProblems(), "--default-replicas=2");

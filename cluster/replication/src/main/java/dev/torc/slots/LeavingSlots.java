@@ -46,7 +46,7 @@ public final class LeavingSlots implements SlotLinks {
         WAITING,
         /** The target is copying the slots' data. */
         COPYING,
-        /** The target is at most some milliseconds behind. */
+        /** The target is at most some milliseconds behind, and no slow client watches keys of the slots. */
         READY,
         /** The slots are frozen, and the target has all their data. */
         SEALED
@@ -234,7 +234,11 @@ public final class LeavingSlots implements SlotLinks {
             return last;
         }
         OutgoingMove known = outgoing.get(move);
-        return known == null ? Progress.NONE : progress(known, known.isReady() ? Stage.READY : Stage.COPYING);
+        if (known == null) {
+            return Progress.NONE;
+        }
+        boolean isReady = known.isReady() && watches.drain(move, known.request.slots());
+        return progress(known, isReady ? Stage.READY : Stage.COPYING);
     }
 
     private static Progress progress(OutgoingMove move, Stage stage) {
@@ -266,7 +270,7 @@ public final class LeavingSlots implements SlotLinks {
             return;
         }
         draining.put(move, slots);
-        if (!watches.close(move, slots)) {
+        if (!watches.close(slots)) {
             later.after(WATCH_POLL_NS, () -> holdIfDraining(move));
             return;
         }

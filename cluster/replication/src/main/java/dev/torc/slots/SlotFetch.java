@@ -31,6 +31,7 @@ import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.OpenTransaction.Part;
 import dev.torc.store.notes.PassingNotes;
 import dev.torc.text.Plural;
 import java.io.IOException;
@@ -305,6 +306,7 @@ final class SlotFetch implements Runnable {
         switch (change.effect()) {
             // Other slots on this server do not come from the source.
             case FLUSH -> {
+                awaitOwnFlush();
                 to.delete(what.slots(), (db, _, _) -> db == change.db());
                 databases.flushedAtSource(keyspace.inner(change.db()));
             }
@@ -315,6 +317,18 @@ final class SlotFetch implements Runnable {
             default -> {
                 databases.willChange(keyspace.inner(change.db()));
                 to.make(change, nowMs);
+            }
+        }
+    }
+
+    /**
+     * Waits for this shard's part of a transaction that flushes all shards. If it ran later, it would delete the keys
+     * that the source's part has written behind the flush, and the copy would have to restart.
+     */
+    private void awaitOwnFlush() {
+        if (keyspace.transactions().reserving(what.slots().first()) instanceof Part part) {
+            while (!stopped && keyspace.transactions().find(part.id()) != null) {
+                LockSupport.parkNanos(this, SAFE_WAIT_NS);
             }
         }
     }

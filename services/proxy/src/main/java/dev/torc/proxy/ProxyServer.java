@@ -354,7 +354,7 @@ public final class ProxyServer implements AutoCloseable {
     }
 
     private void refreshTopology(Consumer<Boolean> then) {
-        topology.refresh(then);
+        topology.refresh(users.login(), then);
     }
 
     private void moveTo(Placement placement) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.TopologySource;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,16 +47,17 @@ class AskedNodesTest {
     @Test
     void aRefreshFailsIfNoNodeAnswersOrTheSourceIsClosed() throws IOException {
         List<Boolean> results = new CopyOnWriteArrayList<>();
+        NodeLogin login = new NodeLogin(null, null, null);
         AtomicReference<String> reply = new AtomicReference<>("-ERR gone\r\n");
         TopologySource source = TestProxy.asking(serve(reply::get)).apply(_ -> {});
         try (source) {
-            source.refresh(results::add);
+            source.refresh(login, results::add);
             await().until(() -> results.size() == 1);
             reply.set("-ERR This instance has cluster support disabled\r\n");
-            source.refresh(results::add);
+            source.refresh(login, results::add);
             await().until(() -> results.size() == 2);
         }
-        source.refresh(results::add);
+        source.refresh(login, results::add);
         await().untilAsserted(() -> assertThat(results).containsExactly(false, true, false));
     }
 

@@ -142,13 +142,14 @@ final class SlotCheck implements AdmissionCheck {
     }
 
     /**
-     * Whether a script's write without keys may run while slots are frozen. An invalidation of tags is repeated for
+     * Whether a script's command without keys may run while slots are frozen. An invalidation of tags is repeated for
      * those slots, and a pinned database has only one.
      */
     private boolean needsNoFrozenSlot(ClusterView view) {
         CommandSpec spec = call.spec();
         int home = call.keyspace().homes().ofWhole(call.db());
         return ScriptInvalidations.covers(spec)
+                || spec.name().equals("keys")
                 || (spec.has(Trait.IN_DATABASE) || spec.name().equals("flushdb"))
                         && home != Homes.NO_SLOT
                         && !view.isFrozen(home);
@@ -190,8 +191,9 @@ final class SlotCheck implements AdmissionCheck {
 
     private Verdict locateKeys(ClusterView view, CommandSpec spec) {
         if (spec.keySpecs().isEmpty() && !spec.hasMovableKeys()) {
-            // A flush must not come between the copy of frozen slots and their change of owner.
-            return view.hasFrozen() && spec.isWrite() ? frozen(view) : Verdict.RUN;
+            // A flush must not come between the copy of frozen slots and their change of owner, and KEYS must not
+            // list them by an owner that has changed without this node knowing.
+            return view.hasFrozen() && (spec.isWrite() || spec.name().equals("keys")) ? frozen(view) : Verdict.RUN;
         }
         if (spec.group().equals("pubsub")) {
             return locateChannels(view);

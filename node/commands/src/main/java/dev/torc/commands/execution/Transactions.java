@@ -162,11 +162,10 @@ public final class Transactions {
             call.reply().error(Errors.WATCH_INSIDE_MULTI);
             return;
         }
-        if (!(WatchGate.of(server).enter(client) instanceof WatchedKeys watched)) {
+        if (!(WatchGate.of(server).enter(call) instanceof WatchedKeys watched)) {
             return;
         }
         for (int i = 1; i < call.count(); i++) {
-            watched.addHome(call.home(i));
             Key key = call.key(i);
             if (!watched.add(call.partition(key), call.db(), key.hash(), call.bytes(i), call.nowMs())) {
                 call.reply().error(Errors.TOO_MANY_WATCHED);

@@ -204,41 +204,57 @@ class CrossShardCommandsTest {
         WatchGate gate = WatchGate.of(commands.server());
         say(proxy, "WATCH b");
 
-        assertThat(gate.close("move", SlotSet.NONE)).isFalse();
+        assertThat(gate.close(SlotSet.NONE)).isFalse();
         assertThat(say(other, "WATCH c")).isEmpty();
         assertThat(say(proxy, "WATCH {b}x; MULTI; SET b 1; EXEC")).isEqualTo("*1\r\n+OK\r\n");
-        assertThat(gate.close("move", SlotSet.NONE)).isTrue();
+        assertThat(gate.close(SlotSet.NONE)).isTrue();
 
         gate.reopen();
         assertThat(wasWoken(other)).isTrue();
         assertThat(say(other, "WATCH c")).isEqualTo(OK);
         commands.advance(500);
-        assertThat(gate.close("move", SlotSet.range(3300, 3300)))
+        assertThat(gate.close(SlotSet.range(3300, 3300)))
                 .as("an idle watch on other slots delays nothing")
                 .isTrue();
     }
 
     @Test
-    void aMigrationWaitsTenSecondsForAWatchOnItsSlots() {
+    void anAbandonedWatchDelaysOnlyTheMigrationOfItsSlotsAndOnlyForTenSeconds() {
         WatchGate gate = WatchGate.of(commands.server());
+        SlotSet ofB = SlotSet.range(3300, 3300);
         say(proxy, "WATCH b");
-
-        commands.advance(9_000);
-        assertThat(gate.close("move", SlotSet.range(3300, 3300))).isFalse();
         commands.advance(1_000);
-        assertThat(gate.close("move", SlotSet.range(3300, 3300))).isTrue();
+        assertThat(gate.drain("other", SlotSet.range(9000, 9000))).isTrue();
+        assertThat(gate.drain("move", ofB)).isFalse();
+
+        commands.advance(8_000);
+        assertThat(gate.drain("move", ofB)).isFalse();
+        assertThat(say(other, "WATCH b; UNWATCH")).isEqualTo(OK);
+        assertThat(gate.close(ofB)).isFalse();
+
+        commands.advance(1_000);
+        assertThat(gate.drain("move", ofB)).isTrue();
+        assertThat(gate.close(ofB)).isTrue();
     }
 
     @Test
-    void overlappingSlowWatchesDelayAMigrationByHalfAMinute() {
+    void overlappingSlowWatchesPostponeNewOnesOnTheSameSlots() {
         WatchGate gate = WatchGate.of(commands.server());
-        for (int seconds = 0; seconds <= 30; seconds += 5) {
-            say(proxy, "UNWATCH; WATCH b");
-            commands.advance(5_000);
-            assertThat(gate.close("move", SlotSet.ALL)).isEqualTo(seconds == 30);
-            gate.reopen();
-        }
-        assertThat(gate.close("next", SlotSet.ALL)).isFalse();
+        SlotSet ofB = SlotSet.range(3300, 3300);
+        assertThat(gate.drain("move", ofB)).isTrue();
+        commands.advance(100);
+        say(proxy, "WATCH b");
+        commands.advance(1_000);
+        assertThat(gate.drain("move", ofB)).isFalse();
+
+        assertThat(say(other, "WATCH c")).isEqualTo(OK);
+        assertThat(say(other, "WATCH {b}y")).isEmpty();
+        assertThat(say(proxy, "WATCH {b}x; MULTI; SET b 1; EXEC")).isEqualTo("*1\r\n+OK\r\n");
+        assertThat(gate.drain("move", ofB)).isTrue();
+        assertThat(wasWoken(other)).isFalse();
+
+        gate.reopen();
+        assertThat(wasWoken(other)).isTrue();
     }
 
     @Test

@@ -18,12 +18,15 @@ import org.jspecify.annotations.Nullable;
  * A client's flush or KEYS in a cluster. A slot that migrates meanwhile is missed if its target runs the command before
  * the handover and its source after it. So the reply is held until the topology has been refreshed, and if that has
  * changed, the command runs a second time. The slots that migrate during the second round were covered by the first.
+ * Nodes postpone both commands during a handover, so none of them lags behind that topology.
  *
  * <p>The command stays in the client's input, and is dispatched again for each step.
  */
 final class AllKeysCommand {
     /** Sends the command to all shards, with its merge wrapped by the given function. */
     interface Round extends Consumer<UnaryOperator<Merge>> {}
+
+    private static final String UNCONFIRMED = "PARTIAL the flush may have missed a shard: " + ShardCheck.NO_TOPOLOGY;
 
     private final Client client;
     private final ClientLoop loop;
@@ -43,8 +46,9 @@ final class AllKeysCommand {
      * Takes the next step. Returns false until the client has its reply.
      *
      * @param listsKeys whether the reply is an array of keys; otherwise the last round's reply counts
+     * @param refuse answers with an error, if the topology cannot be confirmed after the first round
      */
-    boolean advance(boolean listsKeys, Round round) {
+    boolean advance(boolean listsKeys, Round round, Consumer<String> refuse) {
         if (first == null) {
             first = loop.placement();
             return send(round, firstReply);
@@ -52,10 +56,18 @@ final class AllKeysCommand {
         if (second != null) {
             return listsKeys && isArray(secondReply) ? answerWithKeys(first, second) : answer(secondReply);
         }
-        if (client.checkShards() == ShardCheck.Result.PENDING) {
+        if (listsKeys && !isArray(firstReply)) {
+            return answer(firstReply);
+        }
+        ShardCheck.Result shards = client.checkShards();
+        if (shards == ShardCheck.Result.PENDING) {
             return false;
         }
-        if (loop.placement().equals(first) || listsKeys && !isArray(firstReply)) {
+        if (shards == ShardCheck.Result.FAILED) {
+            refuse.accept(listsKeys ? "ERR " + ShardCheck.FAILURE : UNCONFIRMED);
+            return true;
+        }
+        if (loop.placement().equals(first)) {
             return answer(firstReply);
         }
         second = loop.placement();

@@ -80,6 +80,8 @@ final class MovingSession implements SessionUser {
         }
     }
 
+    private static final long UNANSWERED_NS = 500 * MS;
+
     private final ClientLoop loop;
     private final SessionRoutes routes;
     private final SessionClient client;
@@ -236,9 +238,13 @@ final class MovingSession implements SessionUser {
         }
     }
 
-    /** When the shard is split, an open watch or an unanswered WATCH gets a moment to reach its EXEC. */
+    /**
+     * When the shard is split, an open watch or an unanswered WATCH gets time to reach its EXEC. That ends when the node
+     * leaves a request unanswered, because it serves only sessions whose EXEC can still succeed.
+     */
     private boolean mayFinishWatch(Stay at) {
         return state == State.ATTACHED
+                && (pending.isEmpty() || loop.nowNs() - pending.firstArrivalNs() < UNANSWERED_NS)
                 && (is(Modes.WATCHING) || pending.isAnySent() && !is(Modes.BLOCKED))
                 && routes.hasJustBeenSplit(at.node);
     }

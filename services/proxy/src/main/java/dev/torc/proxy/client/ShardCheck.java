@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
  * shards are held too.
  */
 final class ShardCheck {
-    static final String FAILURE = "not executed: cannot get the topology from any node; see the proxy's log";
+    static final String NO_TOPOLOGY = "cannot get the topology; see the proxy's log";
+    static final String FAILURE = "not executed: " + NO_TOPOLOGY;
 
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 

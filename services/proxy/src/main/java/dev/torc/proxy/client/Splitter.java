@@ -55,7 +55,9 @@ final class Splitter {
         ClientRequest request = new ClientRequest(client.queue());
         request.group = group;
         request.readOnly = spec.isReadonly();
-        request.needsPrimary = ReplicaReads.needsPrimary(spec, words);
+        // A replica does not know when slots are being handed over.
+        request.needsPrimary = ReplicaReads.needsPrimary(spec, words)
+                || client.hasBegunAllKeys() && loop.placement().shards().size() > 1;
         request.keyWord = Math.max(0, spec.firstKey());
         request.merge = merge;
         request.isSeparable = dispatcher.isSeparable(client, spec);
@@ -73,7 +75,7 @@ final class Splitter {
             return client.allKeys()
                     .advance(
                             listsKeys,
-                            kept -> toAll(client, spec, words, words.count(), parts -> kept.apply(merges.apply(parts))));
+                            kept -> toAll(client, spec, words, words.count(), parts -> kept.apply(merges.apply(parts))), client::refuse);
         }
         return toAll(client, spec, words, words.count(), merges);
     }

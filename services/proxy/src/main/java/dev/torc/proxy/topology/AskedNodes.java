@@ -92,7 +92,7 @@ public final class AskedNodes implements TopologySource {
     }
 
     @Override
-    public void refresh(Consumer<Boolean> then) {
+    public void refresh(NodeLogin unused, Consumer<Boolean> then) {
         var _ = nextPoll.thenAccept(then);
         refreshes.release();
         suspect();
@@ -221,7 +221,7 @@ public final class AskedNodes implements TopologySource {
     }
 
     /** Empty if the proxy may not run CLUSTER INFO. A view of unknown age is better than none. */
-    private static String clusterInfo(RespClient client) throws IOException {
+    static String clusterInfo(RespClient client) throws IOException {
         try {
             return client.call("CLUSTER", "INFO").text();
         } catch (ErrorReplyException e) {

@@ -104,8 +104,8 @@ public final class RegionChoice implements TopologySource {
     }
 
     @Override
-    public void refresh(Consumer<Boolean> then) {
-        sources.get(used).refresh(then);
+    public void refresh(NodeLogin nodeLogin, Consumer<Boolean> then) {
+        sources.get(used).refresh(nodeLogin, then);
     }
 
     @Override

@@ -77,11 +77,11 @@ public final class RoutedSource implements TopologySource {
     }
 
     @Override
-    public void refresh(Consumer<Boolean> then) {
+    public void refresh(NodeLogin nodeLogin, Consumer<Boolean> then) {
         if (cluster == null) {
             then.accept(true);
         } else {
-            cluster.refresh(then);
+            cluster.refresh(nodeLogin, then);
         }
     }
 

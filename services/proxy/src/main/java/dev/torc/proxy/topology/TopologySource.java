@@ -11,9 +11,10 @@ public interface TopologySource extends AutoCloseable {
     /**
      * Asks for the current topology now, and passes on any change.
      *
-     * @param then is told, on any thread, whether a node has answered
+     * @param login for a source that has to ask nodes, and has no login of its own
+     * @param then is told, on any thread, whether the topology is current
      */
-    default void refresh(Consumer<Boolean> then) {
+    default void refresh(NodeLogin login, Consumer<Boolean> then) {
         then.accept(true);
     }
 

@@ -2,6 +2,8 @@ package dev.torc.proxy.topology;
 
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.ZooKeeperCoordination;
+import dev.torc.protocol.client.InfoReply;
+import dev.torc.protocol.client.RespClient;
 import dev.torc.text.Plural;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
@@ -13,6 +15,7 @@ import dev.torc.topology.SharedSettings;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
 import dev.torc.topology.TopologyFormat;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +50,7 @@ public final class WatchedManagers implements TopologySource {
     private final boolean allowsMultiSlot;
     private final @Nullable String zone;
     private final Consumer<Placement> listener;
+    private final AtomicLong missedEpoch = new AtomicLong();
     private final CountDownLatch found = new CountDownLatch(1);
     private volatile Placement placement = ClusterPlacement.of(List.of());
     private volatile Runnable onHealth = () -> {};
@@ -201,21 +206,45 @@ public final class WatchedManagers implements TopologySource {
     @Override
     public void suspect() {} // nothing to ask for: the managers report each change
 
-    /** A notice may arrive after a node has acted on its change. Without managers, the known topology counts. */
+    /** A notice may arrive after a node has acted on its change, so the managers are asked, or else a node. */
     @Override
-    public void refresh(Consumer<Boolean> then) {
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
-        var _ = done.completeOnTimeout(true, REFRESH_MS, TimeUnit.MILLISECONDS).thenAccept(then);
+    public void refresh(NodeLogin nodeLogin, Consumer<Boolean> then) {
+        CompletableFuture<Boolean> isRead = new CompletableFuture<>();
+        var _ = isRead.completeOnTimeout(false, REFRESH_MS, TimeUnit.MILLISECONDS)
+                .thenAccept(isCurrent -> {
+                    if (isCurrent) {
+                        then.accept(true);
+                    } else {
+                        Thread.startVirtualThread(() -> then.accept(isConfirmedByNode(nodeLogin)));
+                    }
+                });
         coordination.catchUp(() -> tree.version(Paths.TOPOLOGY, (outcome, version) -> {
             if (outcome != Outcome.DONE || version == knownVersion) {
-                done.complete(true);
+                isRead.complete(outcome == Outcome.DONE);
             } else {
                 tree.read(Paths.TOPOLOGY, (read, value) -> {
                     answered(read, value);
-                    done.complete(true);
+                    isRead.complete(read == Outcome.DONE);
                 });
             }
         }));
+    }
+
+    /** Whether the first primary that answers has no newer topology, as it has if only this proxy is cut off. */
+    private boolean isConfirmedByNode(NodeLogin nodeLogin) {
+        for (Shard shard : placement.shards()) {
+            try (RespClient client = nodeLogin.connect(shard.primary())) {
+                long epoch = InfoReply.parse(AskedNodes.clusterInfo(client)).number("cluster_current_epoch");
+                boolean isNewer = epoch > known.epoch();
+                if (isNewer && missedEpoch.getAndSet(epoch) != epoch) {
+                    LOG.warn("The topology has changed, but the managers do not answer. Check this proxy's link to them");
+                }
+                return !isNewer;
+            } catch (IOException e) {
+                LOG.debug("Cannot ask {} for its topology", shard.primary(), e);
+            }
+        }
+        return false;
     }
 
     @Override

@@ -8,8 +8,6 @@ import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Partition;
-import dev.torc.store.hashing.SlotSet;
-import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -76,8 +74,6 @@ public final class WatchedKeys implements ClientState {
     /** So many bytes of a client's keys take nothing from the {@link KeyNameBudget}, whose lock all loops share. */
     private static final int OWN_BYTES = 1 << 10;
 
-    private static final int SLOTS_PER_RANGE = Slots.COUNT / Long.SIZE;
-
     private final FairShare.Claim claim;
     private final LongAdder distinct;
     private final List<Watch> watches = new ArrayList<>();
@@ -86,8 +82,8 @@ public final class WatchedKeys implements ClientState {
     private volatile boolean isOpen;
     private volatile long bytes;
 
-    /** One bit for each range of slots that is home to a watched key. */
-    private volatile long homeRanges;
+    /** One bit for each of the {@link WatchGate}'s ranges of slots that is home to a watched key. */
+    private volatile long ranges;
 
     private WatchedKeys(ServerState server, Client client) {
         this.claim = KeyNameBudget.ofWatchedKeys(server).claim(QuotaOwner.of(client), () -> {
@@ -98,26 +94,24 @@ public final class WatchedKeys implements ClientState {
         this.openedNs = server.nanoTime();
     }
 
-    /** Returns the keys that a client has begun to watch after a time, if its EXEC could still succeed. Any thread. */
-    static @Nullable WatchedKeys openSince(Client client, long sinceNs) {
-        return client.states().find(LATEST) instanceof WatchedKeys watched
-                        && watched.isOpen
-                        && !watched.changed
-                        && watched.openedNs - sinceNs > 0
+    /** Returns the keys that a client watches, if its EXEC could still succeed. Any thread. */
+    static @Nullable WatchedKeys ifOpen(Client client) {
+        return client.states().find(LATEST) instanceof WatchedKeys watched && watched.isOpen && !watched.changed
                 ? watched
                 : null;
     }
 
-    /** Notes the home slot of a watched key. */
-    @SuppressWarnings("NonAtomicVolatileUpdate") // only its client's loop writes
-    public void addHome(int slot) {
-        homeRanges |= 1L << (slot / SLOTS_PER_RANGE);
+    long openedNs() {
+        return openedNs;
     }
 
-    /** Whether a key's home is among some slots, or close to one. Any thread. */
-    boolean mayBeIn(SlotSet slots) {
-        long ranges = homeRanges;
-        return slots.stream().anyMatch(slot -> (ranges >>> (slot / SLOTS_PER_RANGE) & 1) != 0);
+    long ranges() {
+        return ranges;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only its client's loop writes
+    void addRanges(long more) {
+        ranges |= more;
     }
 
     /** Returns the keys that a client watches, or null. */
