@@ -44,6 +44,7 @@ public final class CommandRegistry {
     private final @Nullable ScriptHandler[] scripts;
     private final boolean[] writes;
     private final boolean[] constantTime;
+    private final boolean[] shorts;
     private final Map<String, Predicate<Call>> waitConditions;
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // an array of predicates
@@ -60,6 +61,7 @@ public final class CommandRegistry {
         this.scripts = new ScriptHandler[table.indexLimit()];
         this.writes = new boolean[table.indexLimit()];
         this.constantTime = new boolean[table.indexLimit()];
+        this.shorts = new boolean[table.indexLimit()];
         for (CommandSpec spec : table.all()) {
             add(spec);
             spec.subcommands().forEach(this::add);
@@ -80,6 +82,7 @@ public final class CommandRegistry {
             stored[spec.index()] = entry.stores ? entry.need : null;
             constantTime[spec.index()] = spec.isFast()
                     || locking(spec) == Locking.KEY && spec.group().equals("string");
+            shorts[spec.index()] = takesConstantTime(spec) && locking(spec) == Locking.KEY && usesOnlyKeys(spec);
         }
     }
 
@@ -172,8 +175,12 @@ public final class CommandRegistry {
 
     /** Whether the command uses one key in constant time, and stores no more than its arguments. */
     public boolean isShort(CommandSpec spec) {
-        return takesConstantTime(spec)
-                && locking(spec) == Locking.KEY
+        return shorts[spec.index()];
+    }
+
+    /** Whether the command only reads or changes keys, and declares no need for memory beyond its arguments. */
+    public boolean usesOnlyKeys(CommandSpec spec) {
+        return (locking(spec) == Locking.KEY || locking(spec) == Locking.KEYS && !isScript(spec))
                 && (spec.isReadonly() || spec.isWrite())
                 && memoryNeed(spec) == null
                 && !isForAllShards(spec);

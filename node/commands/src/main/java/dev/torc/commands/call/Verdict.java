@@ -8,8 +8,9 @@ public sealed interface Verdict {
     Verdict RUN = new Run(false);
 
     /**
-     * This command may run, and so may its repeats: later {@linkplain CommandRegistry#isShort short} commands with the
-     * same name in the client's batch or script, whatever their keys and values are.
+     * This command may run, and so may its repeats: later commands with the same name in the client's batch or script,
+     * whatever their keys and values are. Only commands that {@linkplain CommandRegistry#usesOnlyKeys use only keys}
+     * have repeats.
      */
     Verdict RUN_REPEATS = new Run(true);
 

@@ -23,6 +23,7 @@ import dev.torc.protocol.reply.ErrorKind;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.SsdTier;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +100,11 @@ public final class Dispatcher {
         call.begin(client, spec, nowMs);
         Verdict verdict = admission.ask(fastPath.checksFor(spec), hash, Context.COMMAND);
         if (verdict instanceof Verdict.Run) {
-            execution.runShort(spec, hash);
+            if (registry.isShort(spec)) {
+                execution.runShort(spec, hash);
+            } else {
+                runTimed(spec, Objects.requireNonNull(registry.handler(spec)), hash, nowMs);
+            }
         }
         finish(client, verdict, nowMs);
     }
@@ -151,8 +156,8 @@ public final class Dispatcher {
 
     private Verdict admitAndRun(Client client, CommandSpec spec, CommandHandler handler, long hash, long nowMs) {
         Transaction transaction = client.transaction();
-        boolean isShort = registry.isShort(spec);
-        if (!isShort) {
+        boolean mayRepeat = registry.usesOnlyKeys(spec);
+        if (!mayRepeat) {
             fastPath.close();
         }
         if (transaction == null && client.admitted()) {
@@ -169,12 +174,19 @@ public final class Dispatcher {
         } else if (transaction != null && transactions.isQueued(spec)) {
             transactions.queue(transaction, hash);
         } else {
-            if (isShort && client.replyMode() == Client.ReplyMode.ON && execution.isUnwatched()) {
+            if (mayRepeat && client.replyMode() == Client.ReplyMode.ON && execution.isUnwatched()) {
                 fastPath.openFor(spec, admission);
             }
-            execution.run(spec, handler, hash, nowMs);
+            runTimed(spec, handler, hash, nowMs);
         }
         return verdict;
+    }
+
+    private void runTimed(CommandSpec spec, CommandHandler handler, long hash, long nowMs) {
+        execution.run(spec, handler, hash, nowMs);
+        if (execution.tookLong()) {
+            fastPath.close();
+        }
     }
 
     /** Ends the call's command. Returns false if it is postponed, and comes again. */

@@ -65,6 +65,8 @@ final class Execution {
     /** How many keys of a command are read ahead. More would push each other out of the processor's cache. */
     private static final int KEYS_READ_AHEAD_MAX = 512;
 
+    private static final long LONG_NS = 100_000;
+
     private final ServerState server;
     private final Keyspace keyspace;
     private final CommandRegistry registry;
@@ -98,6 +100,7 @@ final class Execution {
     /** Whether the last command was timed by itself, so that its batch's time is not recorded for it. */
     private boolean timedAlone = true;
 
+    private boolean tookLong;
     private @Nullable LockSet held;
 
     /** Error replies of commands that ran inside others: in transactions, in scripts, and for waiting clients. */
@@ -160,6 +163,7 @@ final class Execution {
     /** Begins another command. */
     void begin() {
         timedAlone = true;
+        tookLong = false;
         if (CheckedMode.ON) {
             CheckedKeys.of(call).clear();
         }
@@ -288,6 +292,7 @@ final class Execution {
         }
         if (timed) {
             long elapsedNs = server.nanoTime() - startNs;
+            tookLong = elapsedNs > LONG_NS;
             long searchNs = call.takeSearchNs();
             stats.ran(spec, failed, elapsedNs + searchNs);
             tellIfSlow(elapsedNs, searchNs);
@@ -296,6 +301,11 @@ final class Execution {
             stats.ranInBatch(spec, failed);
         }
         timedAlone = timed;
+    }
+
+    /** Whether the command since {@link #begin} ran long enough to have built a large value, or outlasted a check. */
+    boolean tookLong() {
+        return tookLong;
     }
 
     /** Replaces the whole reply, because the script may have caught its error, or run inside a transaction. */

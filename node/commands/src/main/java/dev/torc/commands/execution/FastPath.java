@@ -9,12 +9,13 @@ import dev.torc.commands.call.spec.CommandSpec;
  * Tracks which commands may skip checks in the running batch. One per event loop.
  *
  * <p>Most checks do not depend on a command's arguments: the server's role, its disk, the client's modes, the features
- * that watch each command. A {@linkplain CommandRegistry#isShort short} command that has passed them all therefore
- * opens the fast path for later ones with the same name, which skip each check that said {@link Verdict#RUN_REPEATS}.
- * Any command that is not short closes it, because it may take long or change those answers. So do the end of the
- * batch, a pause, and a feature that is switched on.
+ * that watch each command. A command that {@linkplain CommandRegistry#usesOnlyKeys uses only keys} and has passed them
+ * all therefore opens the fast path for later ones with the same name, which skip each check that said
+ * {@link Verdict#RUN_REPEATS}. Any other command closes it, because it may change those answers. So do a command that
+ * has taken long, the end of the batch, a pause, and a feature that is switched on.
  *
- * <p>The commands of a script are such a batch too, with their own fast path.
+ * <p>The commands of a script are such a batch too. Their own fast path is only for {@linkplain CommandRegistry#isShort
+ * short} ones.
  *
  * <p>Another thread may change an answer meanwhile. That also happens between any command's check and its lock, so
  * whoever needs an exact moment waits for the loops' turns to end. What must hold under a lock is still checked there.

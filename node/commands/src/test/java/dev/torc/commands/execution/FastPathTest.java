@@ -25,8 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command in a batch does what it would do alone, although it skips checks. */
 class FastPathTest {
-    private static final List<String> SHORT = List.of(
-            "get K", "get K", "set K 1", "set K 1", "set K 2 ex 9", "incr K", "hset K f 1", "get", "get K K", "set K");
+    private static final List<String> ON_KEYS = List.of("""
+            get K, get K, set K 1, set K 1, set K 2 ex 9, incr K, hset K f 1, get, get K K, set K, del K, del a b, \
+            mget K b, mset K 1 b 2, hgetall K, rpush K x, lmove K b left right, sunionstore a K, sort K by w*, lmove K\
+            """.split(", "));
 
     private static final List<String> OTHER = List.of(
             "multi",
@@ -41,7 +43,6 @@ class FastPathTest {
             "auth default x",
             "subscribe c",
             "unsubscribe",
-            "del K",
             "unknown");
 
     private final CommandFixture commands = new CommandFixture();
@@ -70,7 +71,7 @@ class FastPathTest {
             for (int i = 0; i < 60; i++) {
                 List<String> lines = new ArrayList<>(List.of("reset"));
                 while (lines.size() < 32) {
-                    List<String> from = random.nextInt(8) == 0 ? OTHER : SHORT;
+                    List<String> from = random.nextInt(8) == 0 ? OTHER : ON_KEYS;
                     lines.add(from.get(random.nextInt(from.size())).replace("K", random.nextBoolean() ? "a" : "b"));
                 }
                 StringBuilder expected = new StringBuilder();
@@ -97,6 +98,8 @@ class FastPathTest {
         commands.server().cluster(new FixedCluster(new ClusterView(1, here, shards, List.of(), owners)));
         assertThat(batch("get a", "get b", "get far", "get a"))
                 .isEqualTo("$-1\r\n$-1\r\n-MOVED " + slot + " 127.0.0.1:2\r\n$-1\r\n");
+        assertThat(batch("del a", "del b", "del far", "del a", "del a far"))
+                .startsWith(":0\r\n:0\r\n-MOVED " + slot + " 127.0.0.1:2\r\n:0\r\n-CROSSSLOT");
     }
 
     @Test
@@ -181,5 +184,7 @@ class FastPathTest {
                 .replication((Replication) Proxy.newProxyInstance(getClass().getClassLoader(), types, counting));
         batch("get a", "set a 1", "get b", "set b 1", "get c", "set c 1", "get d");
         assertThat(questions[0]).isEqualTo(2);
+        batch("get a", "del a b", "get b", "del c", "hgetall c", "get c", "hgetall d");
+        assertThat(questions[0]).isEqualTo(2 + 3);
     }
 }
