@@ -7,7 +7,9 @@ import dev.torc.proxy.ScriptedCluster.Peer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Flushes and KEYS miss no slot that migrates while they run. Key b is in the first half of the slots, a in the other. */
+/**
+ * Flushes and KEYS miss no slot that migrates while they run. Key b is in the first half of the slots, a in the other.
+ */
 class AllKeysTest {
     private final ScriptedCluster cluster = new ScriptedCluster();
     private final Peer client = cluster.client();

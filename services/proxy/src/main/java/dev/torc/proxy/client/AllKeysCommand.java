@@ -111,8 +111,9 @@ final class AllKeysCommand {
     private @Nullable NodeAddress ownerOf(long key, Placement placement) {
         int database = client.state().database;
         int home = loop.proxy().homeOfWhole(placement, database);
-        int group =
-                home == Homes.NO_SLOT ? placement.group(database, Resp.firstElement(key), (int) Resp.number(key)) : home;
+        int group = home == Homes.NO_SLOT
+                ? placement.group(database, Resp.firstElement(key), (int) Resp.number(key))
+                : home;
         return placement.shard(group) instanceof Shard shard ? shard.primary() : null;
     }
 

@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Remembers which scripts may invalidate tags. A client's later commands wait for such a script, because they could
- * otherwise read a stale value on another shard. Every script is assumed to invalidate until it has run without
- * waiting for other shards. If it invalidates later on, {@link Retries} repeats the reads behind it. One per proxy; thread-safe.
+ * otherwise read a stale value on another shard. Every script is assumed to invalidate until it has run without waiting
+ * for other shards. If it invalidates later on, {@link Retries} repeats the reads behind it. One per proxy;
+ * thread-safe.
  */
 final class InvalidatingScripts {
     static final long NONE = 0;

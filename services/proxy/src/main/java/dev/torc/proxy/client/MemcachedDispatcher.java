@@ -167,7 +167,11 @@ final class MemcachedDispatcher {
         }
         ShardCheck.Result shards = client.hasBegunAllKeys() ? ShardCheck.Result.CONFIRMED : client.checkShards();
         if (shards == ShardCheck.Result.CONFIRMED && loop.placement().isCluster()) {
-            return client.allKeys().advance(false, kept -> translator.sendFlush(loop.placement(), client, kept), error -> say(client, "SERVER_ERROR " + error));
+            return client.allKeys()
+                    .advance(
+                            false,
+                            kept -> translator.sendFlush(loop.placement(), client, kept),
+                            error -> say(client, "SERVER_ERROR " + error));
         }
         if (shards == ShardCheck.Result.CONFIRMED) {
             translator.sendFlush(loop.placement(), client, UnaryOperator.identity());

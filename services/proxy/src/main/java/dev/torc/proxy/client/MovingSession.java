@@ -239,8 +239,8 @@ final class MovingSession implements SessionUser {
     }
 
     /**
-     * When the shard is split, an open watch or an unanswered WATCH gets time to reach its EXEC. That ends when the node
-     * leaves a request unanswered, because it serves only sessions whose EXEC can still succeed.
+     * When the shard is split, an open watch or an unanswered WATCH gets time to reach its EXEC. That ends when the
+     * node leaves a request unanswered, because it serves only sessions whose EXEC can still succeed.
      */
     private boolean mayFinishWatch(Stay at) {
         return state == State.ATTACHED

@@ -75,7 +75,8 @@ final class Splitter {
             return client.allKeys()
                     .advance(
                             listsKeys,
-                            kept -> toAll(client, spec, words, words.count(), parts -> kept.apply(merges.apply(parts))), client::refuse);
+                            kept -> toAll(client, spec, words, words.count(), parts -> kept.apply(merges.apply(parts))),
+                            client::refuse);
         }
         return toAll(client, spec, words, words.count(), merges);
     }

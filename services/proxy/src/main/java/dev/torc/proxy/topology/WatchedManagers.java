@@ -237,7 +237,8 @@ public final class WatchedManagers implements TopologySource {
                 long epoch = InfoReply.parse(AskedNodes.clusterInfo(client)).number("cluster_current_epoch");
                 boolean isNewer = epoch > known.epoch();
                 if (isNewer && missedEpoch.getAndSet(epoch) != epoch) {
-                    LOG.warn("The topology has changed, but the managers do not answer. Check this proxy's link to them");
+                    LOG.warn(
+                            "The topology has changed, but the managers do not answer. Check this proxy's link to them");
                 }
                 return !isNewer;
             } catch (IOException e) {

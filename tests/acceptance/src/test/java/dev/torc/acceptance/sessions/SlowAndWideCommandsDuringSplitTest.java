@@ -84,7 +84,9 @@ class SlowAndWideCommandsDuringSplitTest {
         if (number == 0) {
             client.callAll(sets(KEYS.size()));
         }
-        assertThat(client.expect("KEYS", "*").items().stream().map(RespReply::text).sorted())
+        assertThat(client.expect("KEYS", "*").items().stream()
+                        .map(RespReply::text)
+                        .sorted())
                 .isEqualTo(KEYS.stream().sorted().toList());
     }
 

@@ -6,7 +6,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.cluster.ProxyConnections;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
 import java.util.concurrent.TimeUnit;
@@ -94,7 +93,7 @@ public final class WatchGate {
 
     /** A proxy would take a long silence for a failure, so it is told to repeat the command. */
     private boolean awaitDrained(Client client, long ranges) {
-        boolean isProxy = ProxyConnections.includes(client);
+        boolean isProxy = client.isSharedByProxy();
         long timeoutMs = isProxy ? CLOSED_MS : TimeUnit.NANOSECONDS.toMillis(GRACE_NS);
         boolean isOver = waiting.await(client, () -> !isCrowded(ranges), timeoutMs, server::nanoTime);
         if (isOver && isProxy && isCrowded(ranges)) {
