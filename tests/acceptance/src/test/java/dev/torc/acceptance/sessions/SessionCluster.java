@@ -103,6 +103,7 @@ public final class SessionCluster implements AutoCloseable {
                 new Plan(1, 1, Plan.NobodyLeft.REVIEW, true),
                 Timing.of(nodeTimeoutMs)));
         observer = new ClusterObserver(managers, null);
+        observer.waitAtLeast(Patience.FOR_PROCESSES.toSeconds() / 2);
         startNode();
         startNode();
         awaitReplica();
