@@ -221,7 +221,7 @@ public final class AskedNodes implements TopologySource {
     }
 
     /** Empty if the proxy may not run CLUSTER INFO. A view of unknown age is better than none. */
-    static String clusterInfo(RespClient client) throws IOException {
+    private static String clusterInfo(RespClient client) throws IOException {
         try {
             return client.call("CLUSTER", "INFO").text();
         } catch (ErrorReplyException e) {

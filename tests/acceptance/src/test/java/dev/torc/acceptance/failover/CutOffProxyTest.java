@@ -45,6 +45,21 @@ class CutOffProxyTest {
         }
     }
 
+    @Test
+    void aNodeThatRefusesClusterInfoConfirmsNothing(@TempDir Path home) throws IOException {
+        try (GrowingCluster cluster = new GrowingCluster(home, 1, 0);
+                Forwarder toManager = new Forwarder(firstPort(cluster.managerServers()));
+                ProxyServer proxy = proxy(toManager.address());
+                RespConnection node = new RespConnection(TestCluster.HOST, cluster.port(0), 60_000);
+                RespConnection client = new RespConnection(TestCluster.HOST, proxy.port(), 60_000)) {
+            client.expect("SET", "a", "1");
+            node.expect("ACL", "SETUSER", "default", "-cluster|info");
+            toManager.pause();
+
+            assertThat(client.call("FLUSHALL").text()).startsWith("ERR not executed: cannot get the topology");
+        }
+    }
+
     private static int firstPort(String servers) {
         return Integer.parseInt(servers.split("[:,]", -1)[1]);
     }
