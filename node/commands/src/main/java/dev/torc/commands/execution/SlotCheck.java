@@ -149,7 +149,7 @@ final class SlotCheck implements AdmissionCheck {
         CommandSpec spec = call.spec();
         int home = call.keyspace().homes().ofWhole(call.db());
         return ScriptInvalidations.covers(spec)
-                || spec.name().equals("keys")
+                || spec.has(Trait.LISTS_KEYS)
                 || (spec.has(Trait.IN_DATABASE) || spec.name().equals("flushdb"))
                         && home != Homes.NO_SLOT
                         && !view.isFrozen(home);
@@ -193,7 +193,7 @@ final class SlotCheck implements AdmissionCheck {
         if (spec.keySpecs().isEmpty() && !spec.hasMovableKeys()) {
             // A flush must not come between the copy of frozen slots and their change of owner, and KEYS must not
             // list them by an owner that has changed without this node knowing.
-            return view.hasFrozen() && (spec.isWrite() || spec.name().equals("keys")) ? frozen(view) : Verdict.RUN;
+            return view.hasFrozen() && (spec.isWrite() || spec.has(Trait.LISTS_KEYS)) ? frozen(view) : Verdict.RUN;
         }
         if (spec.group().equals("pubsub")) {
             return locateChannels(view);

@@ -143,8 +143,16 @@ final class AllKeysCommand {
         secondReply.release();
     }
 
-    /** Writes the merged reply to a buffer instead of the client's output. */
-    private record Kept(Merge merge, Bytes reply) implements Merge {
+    /** Writes the merged reply to a buffer instead of the client's output, and counts towards the client's limit. */
+    private final class Kept implements Merge {
+        private final Merge merge;
+        private final Bytes reply;
+
+        Kept(Merge merge, Bytes reply) {
+            this.merge = merge;
+            this.reply = reply;
+        }
+
         @Override
         public boolean add(long address, int length, Bytes output) {
             return merge.add(address, length, reply);
@@ -157,7 +165,8 @@ final class AllKeysCommand {
 
         @Override
         public int heldBytes() {
-            return merge.heldBytes();
+            return (int) Math.min(
+                    Integer.MAX_VALUE, (long) merge.heldBytes() + firstReply.length() + secondReply.length());
         }
 
         @Override

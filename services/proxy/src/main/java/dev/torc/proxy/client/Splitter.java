@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
@@ -68,7 +69,7 @@ final class Splitter {
     /** Sends a command to every shard. */
     boolean toAll(Client client, CommandSpec spec, CommandWords words) {
         IntFunction<Merge> merges = parts -> Merges.of(spec, pool, parts);
-        boolean listsKeys = spec.name().equals("keys");
+        boolean listsKeys = spec.has(Trait.LISTS_KEYS);
         if ((listsKeys || spec.isWrite() && spec.in(AclCategory.KEYSPACE))
                 && loop.placement().isCluster()
                 && !loop.placement().shards().isEmpty()) {

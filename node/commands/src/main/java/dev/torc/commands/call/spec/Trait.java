@@ -97,6 +97,8 @@ public enum Trait {
     SEVERAL_SLOTS,
     /** Although all shards run it, it concerns only the caller's database. */
     IN_DATABASE,
+    /** The command returns the names of all matching keys, so no slot may change its owner meanwhile. */
+    LISTS_KEYS,
     /** The command's first argument is a cursor that has a slot like a key. Any node answers the cursor 0. */
     SLOT_CURSOR,
     /** The command is about one connection or one server, so a proxy refuses it. */

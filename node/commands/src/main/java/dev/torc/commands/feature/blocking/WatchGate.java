@@ -49,7 +49,7 @@ public final class WatchGate {
 
     private volatile long crowdedNs;
 
-    /** The latest migration, and when it began to wait. */
+    /** The latest migration, and when it began to wait. A shard is the source of one migration at a time. */
     private String move = "";
 
     private long moveReadyNs;
