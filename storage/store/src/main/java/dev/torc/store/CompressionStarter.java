@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import java.lang.invoke.MethodHandles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,17 @@ public final class CompressionStarter {
     private Compression.Host host = Compression.Host.NONE;
     private volatile boolean isAutomatic;
     private volatile boolean lacksZstd;
+
+    static {
+        // The JIT compiles a call into an uninitialized class as a trap, so the start of compression would discard the
+        // machine code of all writes and evictions.
+        try {
+            MethodHandles.lookup().ensureInitialized(Compression.class);
+            MethodHandles.lookup().ensureInitialized(CompressionQueue.class);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
 
     CompressionStarter(Keyspace keyspace) {
         this.keyspace = keyspace;
