@@ -1,4 +1,4 @@
-/** Retry backoff. Nothing here sleeps or reads a clock, so simulated code can use it. */
+/** Retry backoff, and the pace of polling. Nothing here sleeps or reads a clock, so simulated code can use it. */
 @NullMarked
 package dev.torc.retry;
 

@@ -434,6 +434,7 @@ public final class ClusterMember implements ServerCluster {
     private void show(ClusterView next) {
         boolean wasReady = isReady();
         slots.show(next);
+        definitions.wake();
         ClusterView.Shard mine = next.myShard();
         if (wasReady && mine != null && !mine.served()) {
             log.error(

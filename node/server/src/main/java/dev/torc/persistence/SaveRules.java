@@ -76,6 +76,11 @@ final class SaveRules {
         return false;
     }
 
+    /** Returns a number that changes with each write. */
+    long progress() {
+        return maker.changesSinceSave() + base.journalBytes();
+    }
+
     private double patience() {
         return slotsMove.getAsBoolean() ? patience : 1;
     }

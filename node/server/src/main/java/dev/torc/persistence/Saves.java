@@ -4,6 +4,7 @@ import dev.torc.commands.call.environment.Persistence.Answer;
 import dev.torc.commands.call.environment.Persistence.Cancelled;
 import dev.torc.commands.call.environment.Persistence.Job;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.retry.IdlePace;
 import dev.torc.settings.PersistenceSettings;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
@@ -343,10 +344,14 @@ final class Saves {
         return make(Kind.TRANSFER, true);
     }
 
-    @SuppressWarnings("WaitNotInLoop") // the callers loop, and look at everything again each time
     private void awaitChange() {
+        awaitChange(TICK_MS);
+    }
+
+    @SuppressWarnings("WaitNotInLoop") // the callers loop, and look at everything again each time
+    private void awaitChange(long timeoutMs) {
         try {
-            wait(TICK_MS);
+            wait(timeoutMs);
         } catch (InterruptedException e) {
             log.debug("interrupted while waiting for a snapshot, which continues");
         }
@@ -361,6 +366,7 @@ final class Saves {
     }
 
     private synchronized @Nullable Kind awaitWork() {
+        IdlePace pace = new IdlePace();
         while (!stopped) {
             if (running == null && waiting == 0) {
                 if (rewriteScheduled || rules.isRewriteDue(rewrites.failures, rewrites.triedMs)) {
@@ -373,7 +379,7 @@ final class Saves {
                 forThread = false;
                 return running;
             }
-            awaitChange();
+            awaitChange(pace.nextPauseMs(rules.progress()));
         }
         return null;
     }

@@ -1,6 +1,8 @@
 package dev.torc.server;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.retry.IdlePace;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 
@@ -9,8 +11,6 @@ import org.slf4j.Logger;
  * be needed again, at once where they are many. Both can take milliseconds, which event loops must not wait.
  */
 final class MemoryKeeper implements AutoCloseable {
-    private static final long IDLE_NS = 100_000_000;
-
     /** Pages given back at a time: 16 MiB, some tens of microseconds. */
     private static final int TRIM_PAGES = 256;
 
@@ -34,6 +34,7 @@ final class MemoryKeeper implements AutoCloseable {
     }
 
     private void run() {
+        IdlePace pace = new IdlePace();
         while (!stopped) {
             try {
                 while (!stopped && pages.prepare()) {
@@ -47,7 +48,8 @@ final class MemoryKeeper implements AutoCloseable {
             } catch (RuntimeException e) {
                 log.warn("memory housekeeping failed", e);
             }
-            LockSupport.parkNanos(this, IDLE_NS);
+            long pauseMs = pace.nextPauseMs(31 * pages.heldBytes() + pages.idleBytes());
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(pauseMs));
         }
     }
 

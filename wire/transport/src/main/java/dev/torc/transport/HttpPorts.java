@@ -18,7 +18,9 @@ public final class HttpPorts {
             "sun.net.httpserver.maxReqHeaderSize", "32768",
             // Seconds until a request has arrived, and from then until its reply has left.
             "sun.net.httpserver.maxReqTime", "60",
-            "sun.net.httpserver.maxRspTime", "600");
+            "sun.net.httpserver.maxRspTime", "600",
+            // How often those limits are checked. The default wakes a thread every second.
+            "sun.net.httpserver.timerMillis", "10000");
 
     private HttpPorts() {}
 

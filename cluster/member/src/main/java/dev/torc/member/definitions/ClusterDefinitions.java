@@ -6,6 +6,7 @@ import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.feature.users.UserGate;
 import dev.torc.commands.feature.users.Users;
+import dev.torc.retry.IdlePace;
 import dev.torc.text.Plural;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Node;
@@ -45,7 +46,6 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     /** An error that further changes get without a wait, or else a long transaction would stop its loop for long. */
     private record Unconfirmed(ChangeResult error, Deadline valid) {}
 
-    private static final long TICK_MS = 100;
     private static final long CLOSING_MS = 1_000;
 
     private final ServerState server;
@@ -77,6 +77,10 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     public void start(Path directory, String node) {
         LocalEdition edition = new LocalEdition(server, directory, new ShardMemory(server, node, membership));
         local = edition;
+        server.settings().memory.shield.onChange(() -> {
+            wake();
+            return null;
+        });
         thread = Thread.ofPlatform().name("torc-definitions").daemon().start(() -> run(edition));
     }
 
@@ -89,8 +93,14 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         });
     }
 
+    /** Must be called when the topology or this node's role has changed. Any thread may call this. */
+    public void wake() {
+        wakeUps.release();
+    }
+
     private void run(LocalEdition edition) {
         Deadline start = new Deadline(patience.managersMs());
+        IdlePace pace = new IdlePace();
         try {
             while (true) {
                 turn.lockInterruptibly();
@@ -104,7 +114,10 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
                 } finally {
                     turn.unlock();
                 }
-                boolean ignored = wakeUps.tryAcquire(TICK_MS, TimeUnit.MILLISECONDS);
+                long pauseMs = pace.nextPauseMs(server.keyspace().memory().usedBytes());
+                if (wakeUps.tryAcquire(pauseMs, TimeUnit.MILLISECONDS) || !gate.isOpen() || isOld.get()) {
+                    pace.reset();
+                }
                 wakeUps.drainPermits();
             }
         } catch (InterruptedException e) {

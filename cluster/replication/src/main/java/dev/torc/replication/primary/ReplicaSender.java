@@ -14,6 +14,7 @@ import dev.torc.links.MessageType;
 import dev.torc.links.Outbox;
 import dev.torc.links.Start;
 import dev.torc.links.Start.Mode;
+import dev.torc.retry.IdlePace;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SharedUses;
 import dev.torc.text.Plural;
@@ -73,6 +74,10 @@ final class ReplicaSender implements AutoCloseable {
     private final long copyOf;
 
     private volatile long nextHeartbeatNs;
+
+    /** Whether the sender's thread may sleep past the heartbeat that follows a change. */
+    private volatile boolean isResting;
+
     private long nextUsesNs = System.nanoTime();
     private long nextProgressNs;
     private long copiedKeys;
@@ -275,11 +280,17 @@ final class ReplicaSender implements AutoCloseable {
     private void leaveToLoop(Feed feed) throws IOException, PositionGoneException {
         out.drain();
         delegation.begin(() -> stepOnLoop(feed));
+        IdlePace reminders = new IdlePace();
         try {
             while (delegation.isOn() && !out.isCut()) {
                 delegation.wake();
+                if (keyspace.sharedUses().areNeeded()) {
+                    reminders.reset();
+                }
+                long pauseNs = TimeUnit.MILLISECONDS.toNanos(reminders.nextPauseMs(journal.endPosition()));
+                isResting = pauseNs > BUSY_HEARTBEAT_NS;
                 long leftNs = nextHeartbeatNs - System.nanoTime();
-                LockSupport.parkNanos(this, leftNs > 0 ? Math.min(leftNs, BUSY_HEARTBEAT_NS) : BUSY_HEARTBEAT_NS);
+                LockSupport.parkNanos(this, leftNs > 0 ? Math.min(leftNs, pauseNs) : BUSY_HEARTBEAT_NS);
             }
         } finally {
             delegation.end();
@@ -364,5 +375,8 @@ final class ReplicaSender implements AutoCloseable {
         body.clear();
         long pingSeconds = server.settings().replication.pingPeriod.longValue();
         nextHeartbeatNs = nowNs + (busy ? BUSY_HEARTBEAT_NS : TimeUnit.SECONDS.toNanos(pingSeconds));
+        if (busy && isResting) {
+            out.wake();
+        }
     }
 }
