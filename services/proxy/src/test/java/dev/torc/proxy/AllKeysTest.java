@@ -44,6 +44,18 @@ class AllKeysTest {
     }
 
     @Test
+    void aTransactionThatASplitHasOvertakenIsRepeatedOnAllShards() {
+        List.of("MULTI", "FLUSHDB", "EXEC", "SET a 1").forEach(client::say);
+        Peer source = cluster.asked("MULTI, FLUSHDB, EXEC");
+        cluster.place(1, 2);
+        source.send("+OK\r\n+QUEUED\r\n-TRYAGAIN planned for a single shard\r\n");
+        cluster.pass(100);
+
+        assertThat(client.replies()).isEqualTo("+OK +QUEUED ");
+        assertThat(cluster.allAsked("TORC TICKET .*")).hasSize(1);
+    }
+
+    @Test
     void memcachedsFlushFollowsThemToo() {
         Peer memcached = cluster.memcachedClient().send("flush_all\r\n");
         Peer source = cluster.asked("FLUSHDB ASYNC");

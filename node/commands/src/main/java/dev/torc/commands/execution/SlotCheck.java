@@ -41,6 +41,8 @@ final class SlotCheck implements AdmissionCheck {
     private static final Verdict MISSES_SHARDS = Verdict.refuse(
             "ERR INVALIDATE would reach only this shard (expected: outside of MULTI, or through a proxy)");
 
+    private static final Verdict WAS_SPLIT = refuse("TRYAGAIN the transaction was planned for a single shard");
+
     private final Call call;
     private final ClusterSettings settings;
     private final CommandRegistry registry;
@@ -118,7 +120,18 @@ final class SlotCheck implements AdmissionCheck {
         if (registry.isForAllShards(call.spec()) && !call.client().forOneShard() && view.shardsWithSlots() > 1) {
             return MISSES_SHARDS;
         }
+        if (call.spec().coversKeyspace() && missesShards(view)) {
+            return WAS_SPLIT;
+        }
         return sharesSlot(view, hash) ? Verdict.RUN : CROSS_SLOT;
+    }
+
+    /** Whether a proxy's client means all shards, although the proxy has sent its transaction to this one alone. */
+    private boolean missesShards(ClusterView view) {
+        return call.client().hidesShards()
+                && view.shardsWithSlots() > 1
+                && (call.spec().has(Trait.ALL_DATABASES)
+                        || call.keyspace().homes().ofWhole(call.db()) == Homes.NO_SLOT);
     }
 
     /** Begins the call's script. Unless it may cross slots, its commands must stay with its first key. */

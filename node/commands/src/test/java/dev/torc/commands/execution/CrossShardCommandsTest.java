@@ -199,6 +199,17 @@ class CrossShardCommandsTest {
         assertThat(say(proxy, "MULTI; SET b 2; EXEC")).isEqualTo(areWatched ? "*-1\r\n" : "*1\r\n+OK\r\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"KEYS *", "DBSIZE", "FLUSHDB", "FLUSHALL"})
+    void aProxysTransactionOnAllKeysIsRefusedOnceTheShardIsNotTheOnlyOne(String command) {
+        say(other, "SET b 1");
+        proxy.sharedByProxy();
+
+        assertThat(say(proxy, "MULTI; " + command + "; EXEC")).startsWith("-TRYAGAIN");
+        assertThat(say(other, "EXISTS b")).isEqualTo(":1\r\n");
+        assertThat(say(other, "MULTI; " + command + "; EXEC")).startsWith("*1\r\n");
+    }
+
     @Test
     void aMigrationWaitsForOpenWatchesAndPostponesNewOnes() {
         WatchGate gate = WatchGate.of(commands.server());

@@ -302,8 +302,8 @@ final class Transaction {
         }
         commands.command(1).word("EXEC");
         loop.dispatcher().send(client, request, commands);
-        // If rules have moved its keys, the EXEC is repeated elsewhere, and later commands must not overtake it.
-        if (request.watched || !homes.equals(placement.homes())) {
+        // If rules or a split have moved its keys, the EXEC is repeated, and later commands must not overtake it.
+        if (request.watched || needsAllShards || !homes.equals(placement.homes())) {
             client.waitForAll();
         }
         clear();
@@ -344,7 +344,7 @@ final class Transaction {
 
     /**
      * Routes a WATCH, EXEC or divisible command again before it is repeated, because a placement rule may have given
-     * its keys another group. Other commands follow the node's redirect instead.
+     * its keys another group, or the only shard may have been split. Other commands follow the node's redirect instead.
      *
      * @return false if the keys have been separated
      */

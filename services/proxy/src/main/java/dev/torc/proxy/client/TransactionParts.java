@@ -1,6 +1,5 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.protocol.reply.Bytes;
@@ -42,7 +41,11 @@ final class TransactionParts {
         Set<Integer> groupsOf(Client client, ClientRequest request) {
             Set<Integer> groups = new HashSet<>();
             long end = request.address() + request.length();
-            var _ = forEach(client.loop(), request.address(), end, spec -> groups.add(keys.of(spec, words, client)));
+            var _ = forEach(
+                    client.loop(),
+                    request.address(),
+                    end,
+                    spec -> groups.add(spec.coversKeyspace() ? KeyGroups.SEVERAL : keys.of(spec, words, client)));
             groups.remove(ClientRequest.ANY_GROUP);
             return groups;
         }
@@ -132,9 +135,7 @@ final class TransactionParts {
     static boolean isForAllShards(CommandSpec spec) {
         return spec.has(Trait.IN_EACH_PART)
                 || spec.has(Trait.INVALIDATES) && Merges.isPassedOn(spec)
-                || spec.tips().contains("request_policy:all_shards")
-                        && spec.in(AclCategory.KEYSPACE)
-                        && (spec.isReadonly() || spec.isWrite());
+                || spec.coversKeyspace();
     }
 
     /** Returns the error that keeps the transaction from being divided, or null. */

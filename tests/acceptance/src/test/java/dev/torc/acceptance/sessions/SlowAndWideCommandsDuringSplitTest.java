@@ -37,6 +37,7 @@ class SlowAndWideCommandsDuringSplitTest {
             throws IOException, InterruptedException, ExecutionException {
         List<Round> rounds = new ArrayList<>(List.of(
                 SlowAndWideCommandsDuringSplitTest::listKeys,
+                SlowAndWideCommandsDuringSplitTest::listKeysInTransaction,
                 SlowAndWideCommandsDuringSplitTest::flush,
                 SlowAndWideCommandsDuringSplitTest::flushAndWriteInOneTransaction));
         for (int i = 0; i < SLOW_WORKERS; i++) {
@@ -88,6 +89,15 @@ class SlowAndWideCommandsDuringSplitTest {
                         .map(RespReply::text)
                         .sorted())
                 .isEqualTo(KEYS.stream().sorted().toList());
+    }
+
+    private static void listKeysInTransaction(RespConnection client, int number) {
+        if (number == 0) {
+            client.callAll(sets(KEYS.size()));
+        }
+        RespReply reply = client.callAll(List.of(List.of("MULTI"), List.of("KEYS", "*"), List.of("EXEC")))
+                .getLast();
+        assertThat(reply.wire()).startsWith("*1\r\n*" + KEYS.size() + "\r\n");
     }
 
     private static void flush(RespConnection client, int number) {

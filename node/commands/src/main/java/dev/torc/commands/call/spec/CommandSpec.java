@@ -126,6 +126,11 @@ public final class CommandSpec {
         return has(CommandFlag.READONLY);
     }
 
+    /** Whether the command reads or deletes the keys of all shards, as KEYS, DBSIZE and the flushes do. */
+    public boolean coversKeyspace() {
+        return in(AclCategory.KEYSPACE) && (isReadonly() || isWrite()) && tips().contains("request_policy:all_shards");
+    }
+
     public boolean isDenyOom() {
         return has(CommandFlag.DENYOOM);
     }
