@@ -1,6 +1,7 @@
 package dev.torc.member;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.feature.blocking.WatchGate;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -8,6 +9,7 @@ import dev.torc.journal.JournalEnd;
 import dev.torc.replication.ClusterRole;
 import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.replication.replica.ReplicaWatermarks;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl;
@@ -32,6 +34,7 @@ final class ShardReplication implements ShardControl {
     private @Nullable Node primary;
     private String process = "";
     private boolean holdsWrites;
+    private boolean holdsWatches;
 
     /** Whether the topology names this node as primary before it leads. Clients already come, and their writes wait. */
     private boolean isExpected;
@@ -39,6 +42,7 @@ final class ShardReplication implements ShardControl {
     private final Supplier<Health> health;
     private final RunningScripts scripts;
     private final HostedSessions sessions;
+    private final WatchGate watches;
     private final LocalReads localReads;
     private final @Nullable JournalEnd stored;
 
@@ -57,6 +61,7 @@ final class ShardReplication implements ShardControl {
         this.health = health;
         this.scripts = RunningScripts.of(server);
         this.sessions = HostedSessions.of(server);
+        this.watches = WatchGate.of(server);
         this.localReads = LocalReads.of(server);
         this.stored = stored;
         this.clocks = clocks;
@@ -213,9 +218,18 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
+    public boolean finishWatches() {
+        holdsWatches = true;
+        return watches.close(SlotSet.NONE);
+    }
+
+    @Override
     public void holdWrites(boolean hold) {
         if (hold) {
             sessions.noteHandover();
+        } else if (holdsWatches) {
+            holdsWatches = false;
+            watches.reopen();
         }
         if (hold != holdsWrites) {
             holdsWrites = hold;

@@ -122,6 +122,12 @@ public interface ShardControl {
     long endPromises();
 
     /**
+     * Postpones new watches until writes are {@linkplain #holdWrites released}. Returns whether no client is on its way
+     * from WATCH to EXEC, where a change of primaries would look like a change of its keys.
+     */
+    boolean finishWatches();
+
+    /**
      * While held, no command that writes begins; those that come wait, and are redirected if another node becomes
      * primary. Reads wait too while this node may not answer them. Nobody waits for more than some seconds.
      */

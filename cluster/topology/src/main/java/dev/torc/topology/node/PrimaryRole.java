@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * is about to end asks its replicas for that promise, and a successor keeps its own promise before it leads.
  */
 final class PrimaryRole implements Role {
+    /** How long a handover waits for open watches. Only new watches wait meanwhile. */
+    private static final long WATCHES_NANOS = 500_000_000;
+
     private final LocalNode node;
     private final ShardControl control;
     private final String shard;
@@ -72,6 +75,11 @@ final class PrimaryRole implements Role {
     private long reached;
     private long offsetAtRenewal;
     private @Nullable Handover handover;
+
+    /** A handover that waits for open watches before it holds writes. */
+    private record Request(String successor, boolean appoints, int version, long sinceNanos) {}
+
+    private @Nullable Request requested;
 
     PrimaryRole(LocalNode node, String shard, Lease granted, int version) {
         this.node = node;
@@ -127,6 +135,9 @@ final class PrimaryRole implements Role {
 
     @Override
     public void tick(long nowNanos) {
+        if (requested != null) {
+            beginHandover(requested, nowNanos);
+        }
         noticeSleep(nowNanos);
         leadIfAllowed(nowNanos);
         List<ReplicaProgress> connectedReplicas = leads ? control.connectedReplicas() : List.of();
@@ -148,7 +159,7 @@ final class PrimaryRole implements Role {
         if (leads) {
             // A read lease covers all of the shard's slots, so none may be valid when some change their owner.
             readLeases.tick(connectedReplicas, moves.isAboutToEnd() ? 0 : leaseUntilNanos, nowNanos);
-            moves.tick(handover == null && nowNanos < leaseUntilNanos && !readLeases.hasHolders(), nowNanos);
+            moves.tick(!isHandingOver() && nowNanos < leaseUntilNanos && !readLeases.hasHolders(), nowNanos);
         }
         tickSoonIfClientsWait(nowNanos);
     }
@@ -198,12 +209,24 @@ final class PrimaryRole implements Role {
      * @param requestVersion version of the operator's request that an appointment deletes, or -1
      */
     void handOver(String successor, boolean appoints, int requestVersion) {
-        if (handover == null && !over && inSync.isListed(successor)) {
+        if (!isHandingOver() && !over && inSync.isListed(successor)) {
             long now = node.clocks().nanos();
-            handover = new Handover(control, inSync, successor, appoints, requestVersion, now);
-            control.holdWrites(true);
+            requested = new Request(successor, appoints, requestVersion, now);
             tick(now);
         }
+    }
+
+    private void beginHandover(Request request, long now) {
+        long waited = now - request.sinceNanos;
+        if (!control.finishWatches() && waited < WATCHES_NANOS) {
+            node.extraTicks().tickSoon(waited);
+            return;
+        }
+        requested = null;
+        if (!over && inSync.isListed(request.successor)) {
+            handover = new Handover(control, inSync, request.successor, request.appoints, request.version, now);
+        }
+        control.holdWrites(handover != null);
     }
 
     /** Begins to hand over to the listed replica that has the most, if there is one that stays in the shard. */
@@ -217,7 +240,7 @@ final class PrimaryRole implements Role {
     }
 
     boolean isHandingOver() {
-        return handover != null;
+        return handover != null || requested != null;
     }
 
     private void renew(long now) {

@@ -74,6 +74,7 @@ final class Replication implements ShardControl {
     private long readsUntilWallMillis;
     private List<String> required = List.of();
     private boolean held;
+    private boolean hasOpenWatch;
     private boolean diskIsFull;
 
     int priority = Health.USUAL_PRIORITY;
@@ -433,6 +434,13 @@ final class Replication implements ShardControl {
     public long endPromises() {
         givesPromises = false;
         return lastPromiseNanos;
+    }
+
+    /** Every other call finds an open watch. */
+    @Override
+    public boolean finishWatches() {
+        hasOpenWatch = !hasOpenWatch;
+        return !hasOpenWatch;
     }
 
     @Override

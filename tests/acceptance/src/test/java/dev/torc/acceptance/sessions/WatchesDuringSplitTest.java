@@ -27,7 +27,7 @@ class WatchesDuringSplitTest {
     private static final int THINKING_MS = 5;
 
     @Test
-    void noJobIsLostWhileShardsAreAddedAndRulesChange(@TempDir Path home)
+    void noJobIsLostWhilePrimariesShardsAndRulesChange(@TempDir Path home)
             throws IOException, InterruptedException, ExecutionException {
         AtomicBoolean isOver = new AtomicBoolean();
         try (SessionCluster cluster = new SessionCluster(home);
@@ -39,7 +39,10 @@ class WatchesDuringSplitTest {
                     String prefix = "job:" + i + ":";
                     producers.add(threads.submit(() -> produce(client, prefix, isOver)));
                 }
-                cluster.addShard(0);
+                cluster.failOver();
+                cluster.failOver();
+                cluster.addShard(1);
+                cluster.failOver();
                 cluster.addShard(0);
                 try (RespConnection administrator = connect(cluster.port(0))) {
                     for (String change : List.of("ADD", "REMOVE", "ADD", "REMOVE")) {

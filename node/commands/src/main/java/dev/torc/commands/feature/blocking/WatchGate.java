@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets clients get from WATCH to EXEC before slots leave this node. Thread-safe.
+ * Lets clients get from WATCH to EXEC before slots leave this node, or it hands over to a replica. Thread-safe.
  *
  * <p>A watch cannot follow its key, so EXEC would reply as if the key had changed. Applications that watch a key in
  * order to create it take that to mean that it exists, and do not retry. A migration therefore takes two steps:
