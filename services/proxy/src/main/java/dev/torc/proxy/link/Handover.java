@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the {@link Term} of a demoted primary. That node says where its journal ended, and its successor whether it has
@@ -36,8 +37,31 @@ public final class Handover {
                 shard.replicas().stream()
                         .filter(primaries::contains)
                         .findFirst()
-                        .ifPresentOrElse(next -> new Handover(links, ending, links.term(next)).begin(), ending::lose);
+                        .ifPresentOrElse(
+                                next -> new Handover(links, ending, links.term(next)).begin(),
+                                () -> endWithoutSuccessor(links, ending, heirOf(shard, before, now)));
             }
+        }
+    }
+
+    /** Returns the primary of another shard to which a removed shard's last slots have migrated, or null. */
+    private static @Nullable NodeAddress heirOf(Shard removed, Placement before, Placement now) {
+        return before.isCluster()
+                        && now.isCluster()
+                        && now.shard(removed.group()) instanceof Shard heir
+                        && before.shards().stream()
+                                .anyMatch(shard -> shard.primary().equals(heir.primary()))
+                ? heir.primary()
+                : null;
+    }
+
+    /** A migration ends only when the target's replicas have the keys, so there is nothing to ask. */
+    private static void endWithoutSuccessor(LinkTable links, Term ending, @Nullable NodeAddress heir) {
+        if (heir == null) {
+            ending.lose();
+        } else {
+            ending.beginHandover();
+            ending.handOverTo(links.term(heir));
         }
     }
 

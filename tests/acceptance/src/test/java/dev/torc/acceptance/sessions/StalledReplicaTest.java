@@ -193,8 +193,12 @@ class StalledReplicaTest {
                     .endsWith(":0");
             assertThat(say(losers.get(1), "WAITAOF 1 0 0")).startsWith("-UNCERTAIN");
 
+            assertThat(say(survivor, "MSET a 1 b 2; DEL a b")).isEqualTo("+OK :2");
             cluster.removeShard();
             await().until(() -> say(losers.get(2), "RENAME a b").equals("-ERR no such key"));
+            assertThat(say(survivor, "WAIT 0 0"))
+                    .as("a removed shard has lost nothing")
+                    .isEqualTo(":0");
             assertThat(say(losers.get(2), "WAIT 0 0; WAIT 0 0"))
                     .startsWith("-UNCERTAIN")
                     .endsWith(":0");
