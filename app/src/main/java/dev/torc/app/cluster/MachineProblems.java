@@ -41,19 +41,18 @@ public final class MachineProblems {
     ClusterReport amend(ClusterReport report, List<String> problems) {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
         // During a shrink, shards that leave may have given up their replicas, and the others await those machines.
-        int leaving = report.size() instanceof Size size && size.state() == Size.State.WANTED
-                ? Math.max(0, report.topology().shards().size() - size.shards())
-                : 0;
-        int needed = leaving > 0 ? Math.min(wanted, 1) : wanted;
-        long lacking = report.topology().shards().stream()
-                .filter(shard -> shard.replicas().size() < needed)
-                .count();
+        boolean shrinks = report.size() instanceof Size size
+                && size.state() == Size.State.WANTED
+                && report.topology().shards().size() > size.shards();
+        int needed = shrinks ? Math.min(wanted, 1) : wanted;
+        boolean lacksReplicas = report.topology().shards().stream()
+                .anyMatch(shard -> shard.replicas().size() < needed && !(shrinks && shard.weight() == 0));
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
         return lacksManagers
                         || problems.stream()
                                 .anyMatch(problem -> problem.startsWith(NOT_SERVING) || problem.startsWith(RIVALS))
-                        || lacking > leaving
+                        || lacksReplicas
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))
                 : report;
     }

@@ -71,16 +71,22 @@ class StatusTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, WANTED, 1, false", "1, WANTED, 0, true", "1, ENDED, 1, true", "2, WANTED, 1, true"})
+    @CsvSource({
+        "1, WANTED, shard-1, false",
+        "1, WANTED, none, true",
+        "1, WANTED, shard-2, true",
+        "1, ENDED, shard-1, true",
+        "2, WANTED, shard-1, true"
+    })
     void replicasAreNotMissingWhileTheirShardIsBeingRemoved(
-            int shards, Size.State state, int replicasOfFirst, boolean areMissing) {
-        List<String> replicas = List.of("c").subList(0, replicasOfFirst);
+            int shards, Size.State state, String withReplica, boolean areMissing) {
+        Function<String, List<String>> replicas = shard -> shard.equals(withReplica) ? List.of("c") : List.of();
         Topology topology = Topology.EMPTY
                 .withNodes(List.of(A, B, new Node("c", 1, "10.0.0.3", 6379, 0, "", "")))
                 .with(
                         List.of(
-                                new Shard("shard-1", 1, 4, "a", replicas, Shard.State.SERVED),
-                                new Shard("shard-2", 1, 4, "b", List.of(), Shard.State.SERVED)),
+                                new Shard("shard-1", 1, 4, "a", replicas.apply("shard-1"), Shard.State.SERVED),
+                                new Shard("shard-2", 0, 4, "b", replicas.apply("shard-2"), Shard.State.SERVED)),
                         new int[Topology.SLOTS]);
         Size size = new Size(shards, 2, Size.ALL_NODES, 0, state);
         ClusterReport report =
