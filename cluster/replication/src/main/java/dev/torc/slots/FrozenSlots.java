@@ -3,6 +3,7 @@ package dev.torc.slots;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.server.TaskThread;
+import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +27,35 @@ final class FrozenSlots {
 
     private final CurrentView view;
     private final TaskThread timer;
+    private final Keyspace keyspace;
     private final List<Hold> holds = new ArrayList<>();
     private final List<Hold> overdue = new ArrayList<>();
+    private final List<Hold> leaving = new ArrayList<>();
+    private SlotSet fetched = SlotSet.NONE;
     private long last;
 
-    FrozenSlots(CurrentView view, TaskThread timer) {
+    FrozenSlots(CurrentView view, TaskThread timer, Keyspace keyspace) {
         this.view = view;
         this.timer = timer;
+        this.keyspace = keyspace;
+    }
+
+    /** Excludes the keys of these slots from expiry and eviction, because their source still decides about them. */
+    synchronized void keepFetched(SlotSet slots) {
+        fetched = slots;
+        keepKeys();
+    }
+
+    /** Like {@link #freeze}, and leaves the expiry of the keys to their next owner, which may renew them. */
+    synchronized Hold freezeLeaving(SlotSet slots) {
+        Hold hold = freeze(slots);
+        leaving.add(hold);
+        keepKeys();
+        return hold;
+    }
+
+    private void keepKeys() {
+        keyspace.keepSlots(leaving.stream().map(Hold::slots).reduce(fetched, SlotSet::with));
     }
 
     /** Lets commands on these slots wait until {@link #thaw}. After some seconds they get an error instead. */
@@ -86,6 +109,9 @@ final class FrozenSlots {
     /** Shows commands which slots are frozen now. */
     synchronized void publish() {
         overdue.retainAll(holds);
+        if (leaving.retainAll(holds)) {
+            keepKeys();
+        }
         view.freeze(holds.stream().map(Hold::slots).reduce(SlotSet.NONE, SlotSet::with), !overdue.isEmpty());
     }
 }

@@ -281,7 +281,7 @@ public final class LeavingSlots implements SlotLinks {
         // Clients hear of a shard's last slots with their first MOVED, as they do of a hand-over.
         boolean areTheLast = owned.without(slots).isEmpty();
         Maintenance.of(server).begin(Maintenance.Cause.MOVE, areTheLast ? SlotSet.NONE : slots);
-        FrozenSlots.Hold hold = frozen.freeze(slots);
+        FrozenSlots.Hold hold = frozen.freezeLeaving(slots);
         held.put(move, hold);
         steps.accept("source-held");
         later.submit(() -> {

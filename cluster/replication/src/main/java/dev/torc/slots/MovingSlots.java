@@ -6,6 +6,7 @@ import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
+import dev.torc.commands.feature.pubsub.MovingSubscribers;
 import dev.torc.links.Connector;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TaskThread;
@@ -104,7 +105,7 @@ public final class MovingSlots implements AutoCloseable {
                 FETCHES_MAX,
                 task -> Thread.ofPlatform().name("torc-slots-fetch").daemon().unstarted(task));
         this.control = new TaskThread("torc-slots", server.log());
-        this.frozen = new FrozenSlots(view, control);
+        this.frozen = new FrozenSlots(view, control, server.keyspace());
         this.leaving = new LeavingSlots(torc, role, frozen, control, onStage, steps);
     }
 
@@ -155,7 +156,7 @@ public final class MovingSlots implements AutoCloseable {
         List<SlotFetch> next = wanted.stream().map(this::running).toList();
         fetches.stream().filter(fetch -> !next.contains(fetch)).forEach(SlotFetch::stop);
         SlotSet fetched = wanted.stream().map(Fetch::slots).reduce(SlotSet.NONE, SlotSet::with);
-        server.keyspace().keepSlots(fetched);
+        frozen.keepFetched(fetched);
         cleaner.keep(slots.with(fetched));
         next.stream().filter(fetch -> !fetches.contains(fetch)).forEach(fetchers::execute);
         fetches = next;
@@ -193,6 +194,7 @@ public final class MovingSlots implements AutoCloseable {
         });
         coming.keySet().retainAll(fetches);
         HandOverNotices.of(server).show(next);
+        MovingSubscribers.of(server).show(next);
         frozen.show(next, ended);
     }
 
@@ -221,7 +223,7 @@ public final class MovingSlots implements AutoCloseable {
         coming.clear();
         leaving.rest();
         cleaner.rest();
-        server.keyspace().keepSlots(SlotSet.NONE);
+        frozen.keepFetched(SlotSet.NONE);
         frozen.publish();
     }
 

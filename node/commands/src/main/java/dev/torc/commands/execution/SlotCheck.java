@@ -17,6 +17,7 @@ import dev.torc.commands.feature.cluster.KeyspaceReads;
 import dev.torc.commands.feature.cluster.LeasedReads;
 import dev.torc.commands.feature.cluster.LocalReads;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
+import dev.torc.commands.feature.pubsub.MovingSubscribers;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.ClusterSettings;
@@ -42,6 +43,7 @@ final class SlotCheck implements AdmissionCheck {
             "ERR INVALIDATE would reach only this shard (expected: outside of MULTI, or through a proxy)");
 
     private static final Verdict WAS_SPLIT = refuse("TRYAGAIN the transaction was planned for a single shard");
+    private static final Verdict AHEAD_OF_SUBSCRIBERS = refuse("TRYAGAIN the channel's subscribers are moving");
 
     private final Call call;
     private final ClusterSettings settings;
@@ -104,6 +106,9 @@ final class SlotCheck implements AdmissionCheck {
                 && verdict instanceof Verdict.Refuse refusal
                 && refusal.isForwardable()) {
             return Verdict.RUN; // EXEC forwards the whole transaction
+        }
+        if (context == Context.COMMAND && verdict instanceof Verdict.Run && overtakesSubscribers()) {
+            return AHEAD_OF_SUBSCRIBERS;
         }
         if (context == Context.QUEUED) {
             return verdict instanceof Verdict.Run && !isCrossShard ? inTransaction(view, hash) : verdict;
@@ -302,6 +307,15 @@ final class SlotCheck implements AdmissionCheck {
             }
         }
         return last == 0 || view.has(slot) ? Verdict.RUN : locateSlot(view, slot);
+    }
+
+    /** Whether a proxy should repeat an SPUBLISH, which would otherwise overtake the channel's subscribers. */
+    private boolean overtakesSubscribers() {
+        return call.spec().has(Trait.PUBLISHES)
+                && !call.spec().keySpecs().isEmpty()
+                && call.client().isSharedByProxy()
+                && call.client().transaction() == null
+                && MovingSubscribers.of(call.server()).areExpectedAt(Slots.of(call.address(1), call.length(1)));
     }
 
     private static Verdict frozen(ClusterView view) {

@@ -4,6 +4,7 @@ import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.caching.TagLosses;
 import dev.torc.commands.feature.combinations.Combinations;
+import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.StampTidying;
 import dev.torc.commands.feature.stats.Activity;
@@ -196,7 +197,10 @@ final class Housekeeping implements LoopTask {
     }
 
     private boolean slice(int number, long nowMs) {
-        boolean more = context.server.activeExpiry() && hasKeysToExpire(number, nowMs) && expire(number, nowMs);
+        boolean more = context.server.activeExpiry()
+                && hasKeysToExpire(number, nowMs)
+                && !KeyWatch.of(context.server).delaysExpiry()
+                && expire(number, nowMs);
         long leftMs = dueMs[number] - nowMs;
         if (leftMs > 0 && leftMs <= RESTING_TICK_MAX_MS) {
             mayRest &= !hasKeysToExpire(number, nowMs + RESTING_TICK_MAX_MS);

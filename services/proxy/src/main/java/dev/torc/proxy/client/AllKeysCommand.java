@@ -165,8 +165,8 @@ final class AllKeysCommand {
 
         @Override
         public int heldBytes() {
-            return (int) Math.min(
-                    Integer.MAX_VALUE, (long) merge.heldBytes() + firstReply.length() + secondReply.length());
+            return (int)
+                    Math.min(Integer.MAX_VALUE, (long) merge.heldBytes() + firstReply.length() + secondReply.length());
         }
 
         @Override

@@ -234,7 +234,8 @@ public final class WatchedManagers implements TopologySource {
     private boolean isConfirmedByNode(NodeLogin nodeLogin) {
         for (Shard shard : placement.shards()) {
             try (RespClient client = nodeLogin.connect(shard.primary())) {
-                long epoch = InfoReply.parse(client.call("CLUSTER", "INFO").text()).number("cluster_current_epoch");
+                long epoch =
+                        InfoReply.parse(client.call("CLUSTER", "INFO").text()).number("cluster_current_epoch");
                 boolean isNewer = epoch > known.epoch();
                 if (isNewer && missedEpoch.getAndSet(epoch) != epoch) {
                     LOG.warn(

@@ -6,6 +6,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.pubsub.MovingSubscribers;
 import dev.torc.commands.feature.pubsub.PubSub;
 import dev.torc.commands.feature.tracking.ClientTracking;
 import dev.torc.commands.feature.tracking.Tracking;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyWatch {
     private static final StateKey<ServerState, KeyWatch> KEY = new StateKey<>(server -> {
         KeyWatch made = new KeyWatch(
-                server.keyspace(),
+                server,
                 new Tracking(
                         server.clients(),
                         server.settings().network.trackedKeysMax,
@@ -35,6 +36,7 @@ public final class KeyWatch {
         return made;
     });
 
+    private final ServerState server;
     private final Keyspace keyspace;
     private final Tracking tracking;
     private final KeyEvents events;
@@ -50,8 +52,9 @@ public final class KeyWatch {
     /** How many threads are in {@link #update}. Guarded by this object's monitor. */
     private int updates;
 
-    private KeyWatch(Keyspace keyspace, Tracking tracking, KeyEvents events) {
-        this.keyspace = keyspace;
+    private KeyWatch(ServerState server, Tracking tracking, KeyEvents events) {
+        this.server = server;
+        this.keyspace = server.keyspace();
         this.tracking = tracking;
         this.events = events;
         this.partitions = new PartitionWatch[keyspace.partitions()];
@@ -63,6 +66,11 @@ public final class KeyWatch {
 
     public Tracking tracking() {
         return tracking;
+    }
+
+    /** Whether the background expiry should wait, because the subscribers of its events may be reconnecting. */
+    public boolean delaysExpiry() {
+        return events.areOn() && MovingSubscribers.of(server).areReconnecting();
     }
 
     public boolean isOn() {
@@ -136,7 +144,7 @@ public final class KeyWatch {
                 if (before != null) {
                     before.end();
                 }
-                partitions[i] = before == null ? new PartitionWatch(i, keyspace, tracking, events) : null;
+                partitions[i] = before == null ? new PartitionWatch(i, server, tracking, events) : null;
                 partition.observer(partitions[i]);
             } finally {
                 partition.unlock();

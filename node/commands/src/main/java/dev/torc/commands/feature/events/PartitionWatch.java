@@ -1,10 +1,14 @@
 package dev.torc.commands.feature.events;
 
+import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.tracking.TrackedKeys;
 import dev.torc.commands.feature.tracking.Tracking;
 import dev.torc.memory.Memory;
+import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Extension;
 import dev.torc.store.KeyListener;
@@ -13,12 +17,14 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import dev.torc.values.CollectionCursor;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Observes all keys of one partition while {@link KeyWatch} is on. Guarded by the partition's lock. */
 final class PartitionWatch implements KeyListener {
+    private final ServerState server;
     private final boolean first;
     private final Tracking tracking;
     private final KeyEvents events;
@@ -30,7 +36,9 @@ final class PartitionWatch implements KeyListener {
     /** The names of the fields whose expiry is being reported, if somebody wants them. */
     private final List<byte[]> expired = new ArrayList<>();
 
-    PartitionWatch(int number, Keyspace keyspace, Tracking tracking, KeyEvents events) {
+    PartitionWatch(int number, ServerState server, Tracking tracking, KeyEvents events) {
+        Keyspace keyspace = server.keyspace();
+        this.server = server;
         this.first = number == 0;
         this.tracking = tracking;
         this.events = events;
@@ -67,7 +75,7 @@ final class PartitionWatch implements KeyListener {
                 changed.broadcast(tracking);
             }
         }
-        if (events.areOn()) {
+        if (events.areOn() && (by != null || isServed(db, key, keyLength, true))) {
             switch (cause) {
                 case COMMAND, REGION -> {
                     if (by != null) {
@@ -93,7 +101,23 @@ final class PartitionWatch implements KeyListener {
 
     @Override
     public void added(int db, long key, int keyLength) {
-        events.added(db, key, keyLength);
+        if (events.wants(KeyspaceEventsSetting.NEW) && isServed(db, key, keyLength, false)) {
+            events.added(db, key, keyLength);
+        }
+    }
+
+    /**
+     * A migration leaves copies of another shard's keys here, before and after the handover. They cause no events.
+     *
+     * @param orFrozen whether a slot counts during its handover, in which only the next owner deletes its keys
+     */
+    private boolean isServed(int db, long key, int keyLength, boolean orFrozen) {
+        if (!(server.cluster() instanceof Cluster cluster)) {
+            return true;
+        }
+        int slot = server.keyspace().homes().of(db, Slots.of(key, keyLength), key, keyLength);
+        ClusterView view = cluster.view();
+        return view.has(slot) || orFrozen && view.isFrozen(slot);
     }
 
     @Override
