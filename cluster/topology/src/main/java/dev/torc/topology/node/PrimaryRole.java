@@ -77,9 +77,9 @@ final class PrimaryRole implements Role {
     private @Nullable Handover handover;
 
     /** A handover that waits for open watches before it holds writes. */
-    private record Request(String successor, boolean appoints, int version, long sinceNanos) {}
+    private record PendingHandover(String successor, boolean appoints, int version, long sinceNanos) {}
 
-    private @Nullable Request requested;
+    private @Nullable PendingHandover pending;
 
     PrimaryRole(LocalNode node, String shard, Lease granted, int version) {
         this.node = node;
@@ -135,8 +135,8 @@ final class PrimaryRole implements Role {
 
     @Override
     public void tick(long nowNanos) {
-        if (requested != null) {
-            beginHandover(requested, nowNanos);
+        if (pending != null) {
+            beginHandover(pending, nowNanos);
         }
         noticeSleep(nowNanos);
         leadIfAllowed(nowNanos);
@@ -211,18 +211,18 @@ final class PrimaryRole implements Role {
     void handOver(String successor, boolean appoints, int requestVersion) {
         if (!isHandingOver() && !over && inSync.isListed(successor)) {
             long now = node.clocks().nanos();
-            requested = new Request(successor, appoints, requestVersion, now);
+            pending = new PendingHandover(successor, appoints, requestVersion, now);
             tick(now);
         }
     }
 
-    private void beginHandover(Request request, long now) {
+    private void beginHandover(PendingHandover request, long now) {
         long waited = now - request.sinceNanos;
         if (!control.finishWatches() && waited < WATCHES_NANOS) {
             node.extraTicks().tickSoon(waited);
             return;
         }
-        requested = null;
+        pending = null;
         if (!over && inSync.isListed(request.successor)) {
             handover = new Handover(control, inSync, request.successor, request.appoints, request.version, now);
         }
@@ -240,7 +240,7 @@ final class PrimaryRole implements Role {
     }
 
     boolean isHandingOver() {
-        return handover != null || requested != null;
+        return handover != null || pending != null;
     }
 
     private void renew(long now) {

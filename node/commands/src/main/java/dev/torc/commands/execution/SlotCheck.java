@@ -315,7 +315,8 @@ final class SlotCheck implements AdmissionCheck {
                 && !call.spec().keySpecs().isEmpty()
                 && call.client().isSharedByProxy()
                 && call.client().transaction() == null
-                && MovingSubscribers.of(call.server()).areExpectedAt(Slots.of(call.address(1), call.length(1)));
+                && MovingSubscribers.of(call.server())
+                        .areExpectedAt(Slots.of(call.address(1), call.length(1)), call.nowMs());
     }
 
     private static Verdict frozen(ClusterView view) {

@@ -15,14 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MovingSubscribers {
     /** The former owner ends its subscriptions within 100 ms, and a proxy then needs a few round trips. */
-    private static final long CHANNELS_NS = TimeUnit.MILLISECONDS.toNanos(400);
+    private static final long CHANNELS_MS = 400;
 
     /** Each subscriber may need a new connection. */
     private static final long EXPIRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final StateKey<ServerState, MovingSubscribers> KEY = new StateKey<>(MovingSubscribers::new);
 
-    private record Arrival(SlotSet slots, long atNs) {}
+    private record Arrival(SlotSet slots, long atMs) {
+        /** A clock that jumps in either direction ends the wait. */
+        boolean isRecent(long nowMs) {
+            return Math.abs(nowMs - atMs) < CHANNELS_MS;
+        }
+    }
 
     private final ServerState server;
     private volatile List<Arrival> arrivals = List.of();
@@ -45,17 +50,17 @@ public final class MovingSubscribers {
         if (before == null || before.shardsWithSlots() == 0 || !next.isPrimary()) {
             return;
         }
-        long nowNs = server.nanoTime();
         if (!before.isPrimary()
                 || before.shards().size() != next.shards().size()
                 || before.shardsWithSlots() != next.shardsWithSlots()) {
-            regroupedNs = nowNs;
+            regroupedNs = server.nanoTime();
         }
         SlotSet arrived = slotsOf(next).without(slotsOf(before));
         if (!arrived.isEmpty()) {
+            long nowMs = server.wallMs();
             arrivals = Stream.concat(
-                            arrivals.stream().filter(arrival -> nowNs - arrival.atNs < CHANNELS_NS),
-                            Stream.of(new Arrival(arrived, nowNs)))
+                            arrivals.stream().filter(arrival -> arrival.isRecent(nowMs)),
+                            Stream.of(new Arrival(arrived, nowMs)))
                     .toList();
         }
     }
@@ -68,11 +73,15 @@ public final class MovingSubscribers {
                 : SlotSet.NONE;
     }
 
-    /** Whether a slot has arrived so recently that the subscribers of its shard channels may still be on their way. */
-    public boolean areExpectedAt(int slot) {
-        List<Arrival> recent = arrivals;
-        for (int i = 0; i < recent.size(); i++) {
-            if (recent.get(i).slots.contains(slot) && server.nanoTime() - recent.get(i).atNs < CHANNELS_NS) {
+    /**
+     * Whether a slot has arrived so recently that the subscribers of its shard channels may still be on their way.
+     *
+     * @param nowMs the time of the command's batch, so that no message overtakes a refused one of the same batch
+     */
+    public boolean areExpectedAt(int slot, long nowMs) {
+        List<Arrival> known = arrivals;
+        for (int i = 0; i < known.size(); i++) {
+            if (known.get(i).isRecent(nowMs) && known.get(i).slots.contains(slot)) {
                 return true;
             }
         }
